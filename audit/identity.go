@@ -18,6 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/meshid/rotation"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"
@@ -80,12 +81,13 @@ func mountsIdentitySecret(pod *document.Node) bool {
 // checkIdentity describes the mesh identity of a pod, and reports what a restart would update.
 func (c *Cluster) checkIdentity(ctx context.Context, pod *Pod, w *workload.Workload, s *settings.Settings) {
 	process := nodeidentity.KafkaProcess(w)
+	config := broker.Of(process)
 	if process == nil {
 		return
 	}
 	pod.Identity = &Identity{Listeners: []string{}}
 	for _, port := range nodeidentity.Ports(w.Pod) {
-		pod.Identity.Listeners = append(pod.Identity.Listeners, nodeidentity.Describe([]workload.Listener{nodeidentity.ListenerOn(process, port)}))
+		pod.Identity.Listeners = append(pod.Identity.Listeners, broker.Describe(*config.ListenerOn(port)))
 	}
 	if len(pod.Identity.Listeners) == 0 {
 		return

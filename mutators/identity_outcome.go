@@ -7,12 +7,13 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
 // PrincipalBuilderAnnotation sets the mode of the principal-builder mutator.
-const PrincipalBuilderAnnotation = annotationPrefix + "principal-builder"
+const PrincipalBuilderAnnotation = broker.RequestAnnotation
 
 // PlugInNeededAnnotation marks operator-managed pods whose custom resource references the plugin,
 // and which therefore cannot start without it. Requesting mesh identity does not by itself imply

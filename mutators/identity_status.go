@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/settings"
@@ -36,14 +37,15 @@ type IdentityRequest struct {
 // IdentityRequest reads the annotations and settings that control mesh identity.
 func (r *Review) IdentityRequest(ctx context.Context) IdentityRequest {
 	chosen, asked := WithMode{PrincipalBuilder{}}.mode(ctx, r)
-	written, hasPhase := r.annotated(ctx, PhaseAnnotation)
 	allowed, _ := r.annotated(ctx, AllowIdentityLossAnnotation)
-	_, namespace := r.Surroundings.Namespace(ctx, r.Namespace)
-	now := phase(written.mode)
+	namespace, known := r.Surroundings.Namespace(ctx, r.Namespace)
+	written := broker.ReadIdentityRequest(r.pod().At("metadata", "annotations"), namespace, string(r.Settings.Mutators[PrincipalBuilder{}.Name()]))
+	now := phase(written.Phase)
 	request := IdentityRequest{
-		Enforced:  asked && chosen.mode == settings.Enforce,
+		// An operator's node that loads the plugin needs the mutator without a request.
+		Enforced:  written.Enforced() || written.Mode == "" && asked && chosen.mode == settings.Enforce,
 		Plaintext: now == phasePlaintext, Moving: now == phaseMoving, Moved: now == phaseMoved,
-		PhaseKnown: hasPhase || namespace == surroundings.Found, LossAllowed: allowed.mode == "true",
+		PhaseKnown: written.Phase != "" || known == surroundings.Found, LossAllowed: allowed.mode == "true",
 	}
 	switch {
 	case !asked:

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/wait/target"
@@ -80,15 +81,18 @@ func (o *ordering) quorum(p *workload.Process) []dependency {
 // controllerProtocol returns the protocol with which to probe a broker's controllers. A broker
 // connects to the first controller listener.
 func controllerProtocol(p *workload.Process) (target.Protocol, error) {
-	protocols, known := p.Protocols(nil)
-	names := p.ControllerListeners()
-	if !known || len(names) == 0 || protocols.Of(names[0]) == "" {
+	var listener *broker.Listener
+	if names := p.ControllerListeners(); len(names) > 0 {
+		listener = broker.Of(p).Listener(names[0])
+	}
+	switch {
+	case listener == nil || listener.Protocol == "":
 		return "", errors.New("the controller listener's security protocol is unknown")
-	}
-	if factory, _ := p.Property(workload.ListenerProperty(names[0], "ssl.engine.factory.class")); factory.Value == engineFactoryClass {
+	case listener.MeshIdentity:
 		return target.Kafka, nil // the listener is SSL in Kafka's config, but the plugin's engine sends plaintext
+	default:
+		return protocolOf(listener.Protocol), nil
 	}
-	return protocolOf(protocols.Of(names[0])), nil
 }
 
 // brokers returns the brokers listed in property. security names the property that holds their

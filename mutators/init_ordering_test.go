@@ -95,7 +95,7 @@ const (
 	kraftBroker     = `image: "apache/kafka:4.1.0", env: [{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_NODE_ID, value: "1"}, {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "%s"}%s]`
 )
 
-func broker(connect string) string { return fmt.Sprintf(zkBroker, connect) }
+func brokerPod(connect string) string { return fmt.Sprintf(zkBroker, connect) }
 
 func kraft(voters string, variables ...string) string {
 	var more strings.Builder
@@ -136,14 +136,14 @@ func TestABrokerWaitsForItsQuorum(t *testing.T) {
 		// targets are the expected arguments of the wait container.
 		targets string
 	}{
-		{"ZooKeeper behind a Service", broker("zookeeper:12181"), "", "init-container", "zookeeper://zookeeper:12181"},
-		{"headless Service, probed through its ClusterIP counterpart", broker("zookeeper-0.zookeeper-headless:2181,zookeeper-1.zookeeper-headless:2181/kafka"), "",
+		{"ZooKeeper behind a Service", brokerPod("zookeeper:12181"), "", "init-container", "zookeeper://zookeeper:12181"},
+		{"headless Service, probed through its ClusterIP counterpart", brokerPod("zookeeper-0.zookeeper-headless:2181,zookeeper-1.zookeeper-headless:2181/kafka"), "",
 			"init-container", "zookeeper://zookeeper.streams.svc:12181"},
-		{"the default port", broker("zookeeper-headless"), "", "init-container", "zookeeper://zookeeper.streams.svc:12181"},
-		{"pods of a headless Service with a rule", broker("zookeeper-0.zookeeper-headless:2181,zookeeper-1.zookeeper-headless:2181"), mutual("zookeeper-headless"),
+		{"the default port", brokerPod("zookeeper-headless"), "", "init-container", "zookeeper://zookeeper.streams.svc:12181"},
+		{"pods of a headless Service with a rule", brokerPod("zookeeper-0.zookeeper-headless:2181,zookeeper-1.zookeeper-headless:2181"), mutual("zookeeper-headless"),
 			"init-container", "zookeeper://zookeeper-0.zookeeper-headless:2181,zookeeper://zookeeper-1.zookeeper-headless:2181"},
-		{"only one of two hosts resolves", broker("nobody:2181,zookeeper:12181"), "", "init-container", "zookeeper://zookeeper:12181"},
-		{"outside of the cluster", broker("zk.example.com:2181,192.0.2.7:2181,[2001:db8::7]:2181"), "",
+		{"only one of two hosts resolves", brokerPod("nobody:2181,zookeeper:12181"), "", "init-container", "zookeeper://zookeeper:12181"},
+		{"outside of the cluster", brokerPod("zk.example.com:2181,192.0.2.7:2181,[2001:db8::7]:2181"), "",
 			"init-container", "zookeeper://zk.example.com:2181,zookeeper://192.0.2.7:2181,zookeeper://[2001:db8::7]:2181"},
 		{"with TLS", `image: "bitnami/kafka:3.4.0", env: [{name: KAFKA_CFG_ZOOKEEPER_CONNECT, value: "zookeeper:12181"}, {name: KAFKA_CFG_ZOOKEEPER_SSL_CLIENT_ENABLE, value: "true"}]`, "",
 			"init-container", "tls://zookeeper:12181"},
@@ -160,19 +160,19 @@ func TestABrokerWaitsForItsQuorum(t *testing.T) {
 			"KAFKA_LISTENER_NAME_QUORUM_SSL_ENGINE_FACTORY_CLASS", "dev.sluice.kafka.MeshIdentitySslEngineFactory"),
 			mutual("controller"), "init-container", "kafka://controller-0.controller:9093"},
 
-		{"no such Service", broker("nobody:2181"), "", "-no-service", ""},
-		{"no such Service elsewhere", broker("zookeeper.elsewhere.svc.cluster.local:2181"), "", "-no-service", ""},
+		{"no such Service", brokerPod("nobody:2181"), "", "-no-service", ""},
+		{"no such Service elsewhere", brokerPod("zookeeper.elsewhere.svc.cluster.local:2181"), "", "-no-service", ""},
 		{"a Secret", `image: "bitnami/kafka:3.4.0", env: [{name: KAFKA_CFG_ZOOKEEPER_CONNECT, valueFrom: {secretKeyRef: {name: s, key: k}}}]`, "", "-unknown-target", ""},
 		{"zookeeper.connect is not set", `image: "bitnami/kafka:3.4.0"`, "", "-unknown-target", ""},
-		{"nonsense", broker("zookeeper:client"), "", "-unknown-target", ""},
-		{"a Service with another port", broker("zookeeper-headless:2888"), "", "-headless", ""},
+		{"nonsense", brokerPod("zookeeper:client"), "", "-unknown-target", ""},
+		{"a Service with another port", brokerPod("zookeeper-headless:2888"), "", "-headless", ""},
 
-		{"localhost", broker("localhost:2181"), "", "-own-target", ""},
-		{"a loopback address", broker("zookeeper:12181,127.0.0.1:2181"), "", "-own-target", ""},
+		{"localhost", brokerPod("localhost:2181"), "", "-own-target", ""},
+		{"a loopback address", brokerPod("zookeeper:12181,127.0.0.1:2181"), "", "-own-target", ""},
 		{"itself among the voters", kraft("1@x-0.own:9093,2@x-1.own:9093"), mutual("own") + ownService, "-own-target", ""},
 		{"only a sibling among the voters", kraft("2@x-1.own:9093"), mutual("own") + ownService, "init-container", "kafka://x-1.own:9093"},
 		{"a Service that selects it", kraft("1@own:9093"), mutual("own") + ownService, "-own-target", ""},
-		{"a Service that selects nothing", broker("empty:2181"), "---\napiVersion: v1\nkind: Service\nmetadata: {name: empty}\nspec: {ports: [{port: 2181}]}\n",
+		{"a Service that selects nothing", brokerPod("empty:2181"), "---\napiVersion: v1\nkind: Service\nmetadata: {name: empty}\nspec: {ports: [{port: 2181}]}\n",
 			"init-container", "zookeeper://empty:2181"},
 
 		{"a combined node", combined, "", "", ""},
@@ -199,7 +199,7 @@ func TestABrokerWaitsForItsQuorum(t *testing.T) {
 const ownService = "---\napiVersion: v1\nkind: Service\nmetadata: {name: own}\nspec: {clusterIP: None, selector: {app: own}, ports: [{port: 9093}]}\n"
 
 func TestGateRequiresAClassicSidecarThatStartsFirst(t *testing.T) {
-	container := broker("zookeeper:12181")
+	container := brokerPod("zookeeper:12181")
 	const late = `, {name: istio-proxy, image: istio/proxyv2}`
 	const want = "containers[1] gate --timeout=3m0s zookeeper://zookeeper:12181"
 	for _, test := range []struct {
@@ -235,7 +235,7 @@ func TestGateRequiresAClassicSidecarThatStartsFirst(t *testing.T) {
 }
 
 func TestInitOrderingIsIdempotent(t *testing.T) {
-	for _, text := range []string{manifest("", native, "", broker("zookeeper:12181")), manifest("", classic, proxy, broker("zookeeper:12181"))} {
+	for _, text := range []string{manifest("", native, "", brokerPod("zookeeper:12181")), manifest("", classic, proxy, brokerPod("zookeeper:12181"))} {
 		state := cluster{documents(t, streamsServices)}
 		_, root := mutate(t, text, orderingSettings(), state)
 		before := waits(root)
@@ -252,7 +252,7 @@ func TestInitOrderingIsIdempotent(t *testing.T) {
 func TestInitOrderingInShadowMode(t *testing.T) {
 	s := orderingSettings()
 	s.Mutators = map[string]settings.Mode{"init-ordering": settings.Shadow}
-	review, root := mutate(t, manifest("", classic, proxy, broker("zookeeper:12181")), s, cluster{documents(t, streamsServices)})
+	review, root := mutate(t, manifest("", classic, proxy, brokerPod("zookeeper:12181")), s, cluster{documents(t, streamsServices)})
 	if got := outcomes(review, "init-ordering"); got != "(gate) (default-container)" || waits(root) != "" {
 		t.Errorf("got %q, and %s", got, waits(root))
 	}
@@ -266,7 +266,7 @@ func TestClientsDoNotReportAMissingWaitImage(t *testing.T) {
 }
 
 func TestInitOrderingRequiresAnImage(t *testing.T) {
-	review, root := mutate(t, manifest("", native, "", broker("zookeeper:12181")), settings.Default(), cluster{documents(t, streamsServices)})
+	review, root := mutate(t, manifest("", native, "", brokerPod("zookeeper:12181")), settings.Default(), cluster{documents(t, streamsServices)})
 	if got := outcomes(review, "init-ordering"); got != "-unconfigured" || waits(root) != "" {
 		t.Errorf("got %q, and %s", got, waits(root))
 	}
@@ -274,11 +274,11 @@ func TestInitOrderingRequiresAnImage(t *testing.T) {
 
 // CLI commands know only the Services in the given manifests.
 func TestServiceMissingFromManifestsIsUnknown(t *testing.T) {
-	review, _ := mutate(t, manifest("", native, "", broker("zookeeper:2181")), orderingSettings(), documents(t, ""))
+	review, _ := mutate(t, manifest("", native, "", brokerPod("zookeeper:2181")), orderingSettings(), documents(t, ""))
 	if got := outcomes(review, "init-ordering"); got != "-no-service" {
 		t.Errorf("got %q", got)
 	}
-	review, _ = mutate(t, manifest("", native, "", broker("zookeeper:12181")), orderingSettings(), documents(t, streamsServices))
+	review, _ = mutate(t, manifest("", native, "", brokerPod("zookeeper:12181")), orderingSettings(), documents(t, streamsServices))
 	if got := outcomes(review, "init-ordering"); got != "init-container" {
 		t.Errorf("got %q", got)
 	}
@@ -289,7 +289,7 @@ func TestServersDoNotWaitByAnnotation(t *testing.T) {
 	for _, test := range []struct{ container, outcome, waits string }{
 		{zooKeeperServer, "-first", ""},
 		{combined, "-first", ""},
-		{broker("zookeeper:12181"), "init-container -not-for-brokers", "initContainers[2] wait --timeout=3m0s zookeeper://zookeeper:12181"},
+		{brokerPod("zookeeper:12181"), "init-container -not-for-brokers", "initContainers[2] wait --timeout=3m0s zookeeper://zookeeper:12181"},
 	} {
 		text := manifest(`annotations: {sluice.dev/wait-for: "kafka:9092"}`, native, "", test.container)
 		review, root := mutate(t, text, orderingSettings(), cluster{documents(t, streamsServices)})

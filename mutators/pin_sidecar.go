@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -77,9 +78,10 @@ func (r *Review) planPin(ctx context.Context) pin {
 	if process == nil {
 		return pin{mode: settings.Off}
 	}
-	listeners, _ := process.Property("listeners")
-	plan := pin{required: usesMeshIdentity(r.pod()) || len(identityListeners(process)) > 0}
-	if plan.mode = r.pinMode(ctx, plan.required, !listeners.Known || inPlaintext(process)); !plan.wanted() {
+	config := broker.Of(process)
+	listeners := config.Value(broker.ListenersProperty)
+	plan := pin{required: usesMeshIdentity(r.pod()) || config.HasMeshIdentity()}
+	if plan.mode = r.pinMode(ctx, plan.required, !listeners.Set || listeners.Unknown || inPlaintext(process)); !plan.wanted() {
 		return plan
 	}
 	trial := *r

@@ -7,11 +7,11 @@ import (
 
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
-	"github.com/sluice-dev/sluice/wait/target"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -104,15 +104,11 @@ func (h *listenerCheck) rejectedByControllers(process *workload.Process) *blocke
 	if process.Controller {
 		return nil // its own controller listener is checked instead
 	}
-	for _, property := range []string{"controller.quorum.bootstrap.servers", "controller.quorum.voters"} {
-		setting, _ := process.Property(property)
-		controllers, _ := addresses(setting.Value, target.Kafka, "")
-		for _, controller := range controllers {
-			port := int(controller.Port)
-			if at := mesh.PeerBypass(h.review.pod(), port); at != nil && slices.Contains(h.review.Settings.Identity.Ports, port) {
-				return &blocker{verdict.PrincipalExcludedPort, script.At(at), fmt.Sprintf(
-					"%s makes the broker's traffic to controllers on port %d bypass its sidecar, so a controller with mesh identity would reject it", proxyheader.DescribeRedirectSource(at), port)}
-			}
+	for _, controller := range broker.Of(process).Controllers() {
+		port := controller.Port
+		if at := mesh.PeerBypass(h.review.pod(), port); at != nil && slices.Contains(h.review.Settings.Identity.Ports, port) {
+			return &blocker{verdict.PrincipalExcludedPort, script.At(at), fmt.Sprintf(
+				"%s makes the broker's traffic to controllers on port %d bypass its sidecar, so a controller with mesh identity would reject it", proxyheader.DescribeRedirectSource(at), port)}
 		}
 	}
 	return nil

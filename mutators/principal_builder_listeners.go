@@ -11,18 +11,11 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
-)
-
-// The per-listener properties that select the plugin's classes.
-const (
-	engineFactoryProperty    = identity.EngineFactoryProperty
-	engineFactoryClass       = "dev.sluice.kafka.MeshIdentitySslEngineFactory"
-	principalBuilderProperty = "principal.builder.class"
-	principalBuilderClass    = "dev.sluice.kafka.MeshPrincipalBuilder"
 )
 
 // listenerPlan holds the changes that enable mesh identity on a process's listeners.
@@ -44,20 +37,21 @@ type listenerPlan struct {
 // header, and those that already use it. Other plaintext listeners are skipped with a reason, and
 // nodes keep using them in plaintext.
 func planListeners(ctx context.Context, review *Review, process *workload.Process, now phase, header *listenerCheck) (listenerPlan, *blocker) {
-	setting, found := requireKnown(process, "listeners")
+	setting, found := requireKnown(process, broker.ListenersProperty)
 	if found != nil {
 		return listenerPlan{}, found
 	}
 	if found := header.rejectedByControllers(process); found != nil {
 		return listenerPlan{}, found
 	}
-	protocols, ok := process.Protocols(workload.ReadListeners(setting.Value))
+	config := broker.Of(process)
+	protocols, ok := config.Protocols()
 	if !ok {
-		_, found := requireKnown(process, "listener.security.protocol.map")
+		_, found := requireKnown(process, broker.ProtocolMapProperty)
 		return listenerPlan{}, found
 	}
 	plan := listenerPlan{servicesUnknown: !header.receiver.AllServices}
-	names, others := plan.choose(ctx, review, process, setting, protocols, header)
+	names, others := plan.choose(ctx, review, config.Listeners(), near(setting, process), header)
 	if len(names)+len(others) == 0 {
 		return plan, &blocker{verdict.PrincipalNoFilter, near(setting, process), fmt.Sprintf(
 			"container %s has no plaintext listener; TLS and SASL listeners already authenticate their clients", process.Name())}
@@ -89,18 +83,15 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 
 // choose returns the names of the listeners that get mesh identity, and a blocker for each that
 // stays in plaintext.
-func (l *listenerPlan) choose(
-	ctx context.Context, review *Review, process *workload.Process, setting workload.Setting, protocols workload.Protocols, header *listenerCheck,
-) (names []string, others []*blocker) {
-	for _, listener := range workload.ReadListeners(setting.Value) {
-		protocol := protocols.Of(listener.Name)
-		already := protocol == "SSL" && wantsHeader(process, listener.Name)
-		if !already && protocol != "PLAINTEXT" {
+func (l *listenerPlan) choose(ctx context.Context, review *Review, listeners []broker.Listener, at script.Place, header *listenerCheck) (names []string, others []*blocker) {
+	for _, listener := range listeners {
+		already := listener.Protocol == "SSL" && listener.MeshIdentity
+		if !already && !listener.IsPlaintext() {
 			continue
 		}
 		missing := header.blocker(ctx, listener.Name, listener.Port, already)
 		if missing != nil && missing.near.Node == nil {
-			missing.near = near(setting, process)
+			missing.near = at
 		}
 		if missing != nil && !already {
 			missing.message = fmt.Sprintf("listener %s on port %d stays in plaintext: %s", listener.Name, listener.Port, missing.message)
@@ -110,18 +101,12 @@ func (l *listenerPlan) choose(
 		if missing != nil && missing.why != verdict.PrincipalNoFilter {
 			// The user may have configured this deliberately, so report it without reverting it.
 			l.rejectsClients = true
-			review.skipAt(missing.why, missing.near, rejectionMessage(listener, missing))
+			review.skipAt(missing.why, missing.near, rejectionMessage(listener.Listener, missing))
 		}
 		names = append(names, listener.Name)
 		l.ports = append(l.ports, listener.Port)
 	}
 	return names, others
-}
-
-// wantsHeader reports whether a listener uses the plugin's SSL engine factory.
-func wantsHeader(process *workload.Process, listener string) bool {
-	factory, _ := process.Property(workload.ListenerProperty(listener, engineFactoryProperty))
-	return factory.Value == engineFactoryClass
 }
 
 // rejectionMessage describes a listener that requires the identity header but does not get it.
@@ -153,18 +138,18 @@ func (l *listenerPlan) collectProperties(ctx context.Context, review *Review, pr
 	if found != nil {
 		return found
 	}
-	want := [][2]string{{"listener.security.protocol.map", by.String()}}
-	if _, set := process.Property("inter.broker.listener.name"); !set && process.Role == catalogue.Broker {
-		if _, set := process.Property("security.inter.broker.protocol"); set || !slices.Contains(names, "PLAINTEXT") {
+	want := [][2]string{{broker.ProtocolMapProperty, by.String()}}
+	if _, set := process.Property(broker.InterBrokerListenerProperty); !set && process.Role == catalogue.Broker {
+		if _, set := process.Property(broker.InterBrokerProtocolProperty); set || !slices.Contains(names, "PLAINTEXT") {
 			return &blocker{verdict.PrincipalUnknownValue, script.At(process.Container), fmt.Sprintf(
 				"container %s does not specify its inter-broker listener; set inter.broker.listener.name", process.Name())}
 		}
-		want = append(want, [2]string{"inter.broker.listener.name", "PLAINTEXT"})
+		want = append(want, [2]string{broker.InterBrokerListenerProperty, "PLAINTEXT"})
 	}
 	for _, name := range names {
 		want = append(want,
-			[2]string{workload.ListenerProperty(name, engineFactoryProperty), engineFactoryClass},
-			[2]string{workload.ListenerProperty(name, principalBuilderProperty), principalBuilderClass})
+			[2]string{workload.ListenerProperty(name, identity.EngineFactoryProperty), broker.MeshEngineFactory},
+			[2]string{workload.ListenerProperty(name, broker.PrincipalBuilderProperty), broker.MeshPrincipalBuilder})
 	}
 	domains, _ := process.Property(identity.TrustDomainsProperty)
 	want = append(want, [2]string{identity.TrustDomainsProperty, withTrustDomain(domains.Value, self.TrustDomain)}, [2]string{"sluice.identity.self", self.String()})
@@ -227,13 +212,13 @@ func IdentityDistributions() []string {
 // keystore, or "". The Apache and Confluent scripts require a keystore if an advertised listener is
 // named SSL, and Bitnami's if the protocol map contains SSL. Other images are untested.
 func (l *listenerPlan) startScriptProblem(process *workload.Process) string {
-	advertised, _ := process.Property("advertised.listeners")
+	advertised, _ := process.Property(broker.AdvertisedProperty)
 	known := slices.Contains(IdentityDistributions(), process.Distribution.Name)
 	if !known || strings.Contains(advertised.Value, "SSL://") {
 		return "requires a keystore for SSL listeners, or is untested"
 	}
 	if isConfluentServer8(process) && slices.ContainsFunc(l.properties, func(p property) bool {
-		return p.name == "listener.security.protocol.map" && strings.Contains(p.value, "CONTROLLER:SSL")
+		return p.name == broker.ProtocolMapProperty && strings.Contains(p.value, "CONTROLLER:SSL")
 	}) {
 		return "is from Confluent Server 8, which exits without a keystore if listener.security.protocol.map contains " +
 			"CONTROLLER:SSL; in a new cluster, give the controller listener another name"

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -16,21 +17,15 @@ import (
 // nodes cannot start without it.
 func (PrincipalBuilder) Needed(review *Review) bool {
 	return slices.ContainsFunc(review.Workload.Processes, func(process *workload.Process) bool {
-		return process.Owner != nil && (len(identityListeners(process)) > 0 || usesClientClasses(process))
+		return process.Owner != nil && (broker.Of(process).HasMeshIdentity() || usesClientClasses(process))
 	})
-}
-
-// identityListeners returns the listeners of a process that use the plugin's SSL engine factory.
-func identityListeners(process *workload.Process) []workload.Listener {
-	setting, _ := process.Property("listeners")
-	return slices.DeleteFunc(workload.ReadListeners(setting.Value), func(listener workload.Listener) bool { return !wantsHeader(process, listener.Name) })
 }
 
 // equipOperatorPod adds what an operator-managed broker needs for its mesh identity listeners. The
 // custom resource determines which listeners those are, and therefore the phase. The pod only gets
 // fields that the resource cannot express and that the operator does not revert.
 func equipOperatorPod(ctx context.Context, review *Review, process *workload.Process) {
-	listeners := identityListeners(process)
+	listeners := broker.Of(process).ListenersWhere(func(l *broker.Listener) bool { return l.MeshIdentity })
 	if len(listeners) == 0 {
 		deferToResource(review, process)
 		return
@@ -58,11 +53,11 @@ func equipOperatorPod(ctx context.Context, review *Review, process *workload.Pro
 	for _, listener := range listeners {
 		if missing := header.blocker(ctx, listener.Name, listener.Port, true); missing != nil {
 			if missing.near.Node == nil {
-				setting, _ := process.Property("listeners")
+				setting, _ := process.Property(broker.ListenersProperty)
 				missing.near = near(setting, process)
 			}
 			plan.rejectsClients = true
-			review.skipAt(missing.why, missing.near, rejectionMessage(listener, missing))
+			review.skipAt(missing.why, missing.near, rejectionMessage(listener.Listener, missing))
 		}
 		plan.ports = append(plan.ports, listener.Port)
 	}
@@ -113,7 +108,7 @@ func skipAlreadyEnabled(review *Review, process *workload.Process) {
 // deferToResource records a skip for an operator-managed broker without mesh identity, pointing to
 // the custom resource.
 func deferToResource(review *Review, process *workload.Process) {
-	setting, found := requireKnown(process, "listeners")
+	setting, found := requireKnown(process, broker.ListenersProperty)
 	switch {
 	case found != nil:
 		review.skipAt(found.why, found.near, fmt.Sprintf("%s, which %s generates; %s", found.message, process.Owner.Operator, process.Owner.Identity))

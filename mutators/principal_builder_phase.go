@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -13,7 +14,7 @@ import (
 // PhaseAnnotation sets the phase of a running cluster's migration to or from mesh identity, on a
 // pod or its namespace. The user sets it, because a pod cannot know whether the other nodes have
 // been restarted.
-const PhaseAnnotation = annotationPrefix + "identity-phase"
+const PhaseAnnotation = broker.PhaseAnnotation
 
 // phase determines whether a node converts its listeners and whether User:ANONYMOUS is a super
 // user. A plaintext node sees every peer as ANONYMOUS, including other nodes. Adjacent phases are
@@ -32,7 +33,7 @@ const (
 	phaseMoved phase = "moved"
 )
 
-const anonymous = "User:ANONYMOUS"
+const anonymous = broker.Anonymous
 
 // phaseOf reads PhaseAnnotation. An invalid value is reported and treated as phaseNone.
 func phaseOf(ctx context.Context, review *Review) phase {
@@ -53,8 +54,8 @@ func phaseOf(ctx context.Context, review *Review) phase {
 // that listener are ANONYMOUS and may depend on its permissions, so phaseMoved must not remove the
 // super user.
 func (now phase) withPlaintext(review *Review, process *workload.Process) phase {
-	setting, _ := process.Property("super.users")
-	if now != phaseMoved || !slices.Contains(principals(setting.Value), anonymous) {
+	setting, _ := process.Property(broker.SuperUsersProperty)
+	if now != phaseMoved || !slices.Contains(broker.SuperUsers(setting.Value), anonymous) {
 		return now
 	}
 	review.skipAt(verdict.PrincipalAnonymousStays, near(setting, process), fmt.Sprintf(
@@ -88,22 +89,19 @@ func admitAnonymous(ctx context.Context, review *Review, process *workload.Proce
 
 // inPlaintext reports whether a node has a plaintext listener.
 func inPlaintext(process *workload.Process) bool {
-	setting, _ := process.Property("listeners")
-	listeners := workload.ReadListeners(setting.Value)
-	protocols, _ := process.Protocols(listeners)
-	return slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return protocols.Of(listener.Name) == "PLAINTEXT" })
+	return broker.Of(process).ListenersWhere((*broker.Listener).IsPlaintext) != nil
 }
 
 // superUsers returns the super.users property if it must change, and nil otherwise. It adds the
 // node's own principals, and adds or removes ANONYMOUS according to the phase.
 func superUsers(process *workload.Process, now phase, own ...string) ([]property, *blocker) {
-	const name = "super.users"
+	const name = broker.SuperUsersProperty
 	setting, set := process.Property(name)
 	if set && !setting.Known {
 		_, found := requireKnown(process, name)
 		return nil, found
 	}
-	written := principals(setting.Value)
+	written := broker.SuperUsers(setting.Value)
 	users, was := slices.Clone(written), slices.Contains(written, anonymous)
 	reason, message := verdict.PrincipalListener, fmt.Sprintf("container %s now uses mesh identity", process.Name())
 	switch {
@@ -125,15 +123,4 @@ func superUsers(process *workload.Process, now phase, own ...string) ([]property
 	var plan listenerPlan
 	plan.addProperty(process, name, strings.Join(users, ";"), reason, message)
 	return plan.properties, nil
-}
-
-// principals splits the value of super.users.
-func principals(value string) []string {
-	var all []string
-	for user := range strings.SplitSeq(value, ";") {
-		if user = strings.TrimSpace(user); user != "" {
-			all = append(all, user)
-		}
-	}
-	return all
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 )
 
 // nodeIn mutates a node whose namespace is in the given phase, and returns the result.
@@ -24,7 +25,7 @@ func nodeIn(t *testing.T, now phase, superUsers string) (proven bool, users []st
 	review, pod := mutate(t, manifest, asked, injected(annotations...))
 	container := pod.At("spec", "containers").Items()[0]
 	return pod.At("metadata", "labels", identity.Label(9092)) != nil,
-		principals(document.EnvEntry(container, "KAFKA_SUPER_USERS").Get("value").Text()), outcomes(review, "principal-builder")
+		broker.SuperUsers(document.EnvEntry(container, "KAFKA_SUPER_USERS").Get("value").Text()), outcomes(review, "principal-builder")
 }
 
 const ownID = "User:spiffe://cluster.local/ns/streams/sa/kafka"

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -139,8 +140,8 @@ func TestMissingIdentityPropertyIsAddedToScript(t *testing.T) {
 	const self = "spiffe://cluster.local/ns/streams/sa/kafka"
 	overrides := []string{
 		"process.roles=broker", "listeners=PLAINTEXT://:9092", "listener.security.protocol.map=PLAINTEXT:SSL",
-		"listener.name.plaintext.ssl.engine.factory.class=" + engineFactoryClass,
-		"listener.name.plaintext.principal.builder.class=" + principalBuilderClass,
+		"listener.name.plaintext.ssl.engine.factory.class=" + broker.MeshEngineFactory,
+		"listener.name.plaintext.principal.builder.class=" + broker.MeshPrincipalBuilder,
 		"sluice.identity.trust.domains=cluster.local", "sluice.identity.self=" + self, "inter.broker.listener.name=PLAINTEXT",
 	}
 	script := "exec kafka-server-start.sh /s.properties --override " + strings.Join(overrides, " --override ")

@@ -7,7 +7,8 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -66,32 +67,20 @@ func announceWidening(ctx context.Context, review *Review, process *workload.Pro
 // widening describes the effect of making ANONYMOUS a super user of a node whose listeners on
 // these ports get mesh identity. It is empty without an authorizer, where everything is allowed anyway.
 func widening(ctx context.Context, review *Review, process *workload.Process, converted []int) string {
-	if authorizer, set := process.Property(identity.AuthorizerProperty); !set || authorizer.Known && strings.TrimSpace(authorizer.Value) == "" {
+	config := broker.Of(process)
+	if authorizer := config.Authorizer(); !authorizer.Set || authorizer.IsEmpty() {
 		return ""
 	}
-	setting, _ := process.Property("listeners")
-	listeners := workload.ReadListeners(setting.Written())
-	protocols, _ := process.Protocols(listeners)
 	ports := pods.Look(ctx, review.Workload, review.Surroundings).Ports
 	var open []openListener
-	for _, listener := range listeners {
-		protocol := protocols.Of(listener.Name)
-		if strings.HasPrefix(protocol, "SASL_") || protocol == "SSL" && (wantsHeader(process, listener.Name) || requiresCertificate(process, listener.Name)) {
+	for _, listener := range config.Listeners() {
+		if listener.UsesSASL() || listener.Protocol == "SSL" && listener.Certificate == mesh.Yes {
 			continue
 		}
 		open = append(open, openListener{
-			name: listener.Name, stays: protocol != "PLAINTEXT" || !slices.Contains(converted, listener.Port),
+			name: listener.Name, stays: !listener.IsPlaintext() || !slices.Contains(converted, listener.Port),
 			external: slices.ContainsFunc(ports, func(port pods.Port) bool { return port.Number == listener.Port && port.Outside != "" }),
 		})
 	}
 	return describeWidening(open)
-}
-
-func requiresCertificate(process *workload.Process, listener string) bool {
-	const name = "ssl.client.auth"
-	setting, set := process.Property(workload.ListenerProperty(listener, name))
-	if !set {
-		setting, _ = process.Property(name)
-	}
-	return strings.EqualFold(setting.Value, "required")
 }

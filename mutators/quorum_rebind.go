@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -14,7 +15,7 @@ import (
 // connect to does not change. A controller without advertised.listeners advertises its listener's
 // host.
 func (m QuorumListen) rebind(review *Review, process *workload.Process) {
-	setting, set := process.Property("listeners")
+	setting, set := process.Property(broker.ListenersProperty)
 	switch {
 	case !set:
 		review.skip(verdict.ListenUnknownValue, process.Container, fmt.Sprintf(
@@ -32,7 +33,7 @@ func (m QuorumListen) rebind(review *Review, process *workload.Process) {
 			"the controller listener of container %s already listens on all addresses%s", process.Name(), sourceSuffix(setting)))
 		return
 	}
-	advertised, _ := process.Property("advertised.listeners")
+	advertised, _ := process.Property(broker.AdvertisedProperty)
 	switch {
 	case advertised.Known && workload.NamesListeners(advertised.Value, names):
 	case !hasStaticVoters(process):
@@ -47,7 +48,7 @@ func (m QuorumListen) rebind(review *Review, process *workload.Process) {
 		return
 	}
 	property{
-		process: process, name: "listeners", value: rebound, rewrites: m.rewrites, script: verdict.ListenScript,
+		process: process, name: broker.ListenersProperty, value: rebound, rewrites: m.rewrites, script: verdict.ListenScript,
 		message: fmt.Sprintf("the controller listener of container %s now listens on all addresses", process.Name()),
 		set:     verdict.ListenRebound, flipped: verdict.ListenRebound, appended: verdict.ListenRebound,
 		unknown: verdict.ListenUnknownValue,
@@ -58,7 +59,7 @@ func (m QuorumListen) rebind(review *Review, process *workload.Process) {
 // controller.quorum.voters. In a dynamic quorum, controller.quorum.bootstrap.servers is used only
 // for discovery, and each voter advertises its own address (KIP-853).
 func hasStaticVoters(process *workload.Process) bool {
-	return process.Sets("controller.quorum.voters") == mesh.Yes && !mayBeSet(process, "controller.quorum.bootstrap.servers")
+	return process.Sets(broker.VotersProperty) == mesh.Yes && !mayBeSet(process, broker.BootstrapProperty)
 }
 
 // advertisesHostname reports whether a leader whose listener has no host advertises its machine's

@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
@@ -36,8 +37,8 @@ func (k koperatorIdentity) listeners() (all []resourceListener) {
 				continue
 			}
 			listener := resourceListener{node: node, name: node.Get("name").Text(), port: int(port), plain: node.Get("type").Text() == "plaintext", immutable: fixed}
-			engine, _, _ := k.setting(workload.ListenerProperty(listener.name, engineFactoryProperty))
-			listener.usesIdentity = engine == engineFactoryClass && node.Get("type").Text() == "ssl"
+			engine, _, _ := k.setting(workload.ListenerProperty(listener.name, identity.EngineFactoryProperty))
+			listener.usesIdentity = engine == broker.MeshEngineFactory && node.Get("type").Text() == "ssl"
 			switch {
 			case side == "externalListeners":
 				listener.ineligible = &blocker{verdict.PrincipalOutside, script.At(node), "clients outside the mesh have no mesh identity"}
@@ -89,14 +90,14 @@ func (k koperatorIdentity) perBrokerSuperUsers() *blocker {
 
 func (k koperatorIdentity) convert(listener resourceListener) {
 	k.editor.Set(listener.node, "type", document.NewString("ssl"))
-	k.set(workload.ListenerProperty(listener.name, engineFactoryProperty), engineFactoryClass)
-	k.set(workload.ListenerProperty(listener.name, principalBuilderProperty), principalBuilderClass)
+	k.set(workload.ListenerProperty(listener.name, identity.EngineFactoryProperty), broker.MeshEngineFactory)
+	k.set(workload.ListenerProperty(listener.name, broker.PrincipalBuilderProperty), broker.MeshPrincipalBuilder)
 }
 
 func (k koperatorIdentity) revert(listener resourceListener) {
 	k.editor.Set(listener.node, "type", document.NewString("plaintext"))
-	k.set(workload.ListenerProperty(listener.name, engineFactoryProperty), "")
-	k.set(workload.ListenerProperty(listener.name, principalBuilderProperty), "")
+	k.set(workload.ListenerProperty(listener.name, identity.EngineFactoryProperty), "")
+	k.set(workload.ListenerProperty(listener.name, broker.PrincipalBuilderProperty), "")
 }
 
 func (koperatorIdentity) noListenerHint() string {
@@ -131,7 +132,7 @@ func (k koperatorIdentity) setAuthorizer(class string) { k.set(identity.Authoriz
 func (k koperatorIdentity) superUsers(review *Review) {
 	written, near, path := k.setting("super.users")
 	authorizer, _, _ := k.setting(identity.AuthorizerProperty)
-	users := principals(written)
+	users := broker.SuperUsers(written)
 	write := func(users []string) func(*document.Editor) {
 		return func(*document.Editor) { k.set("super.users", strings.Join(users, ";")) }
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -67,7 +68,7 @@ func convertible(listener resourceListener) bool { return listener.plain && list
 func (s *strimziIdentity) convert(listener resourceListener) {
 	s.editor.Set(listener.node, "tls", document.NewBool(true)) // sets the protocol to SSL; the plugin's engine does not use TLS
 	s.editor.Set(listener.node, "authentication", mapping("type", "custom", "sasl", document.NewBool(false), "listenerConfig", mapping(
-		engineFactoryProperty, engineFactoryClass, principalBuilderProperty, principalBuilderClass)))
+		identity.EngineFactoryProperty, broker.MeshEngineFactory, broker.PrincipalBuilderProperty, broker.MeshPrincipalBuilder)))
 }
 
 func (s *strimziIdentity) revert(listener resourceListener) {

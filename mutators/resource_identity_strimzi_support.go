@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -34,7 +35,7 @@ func engineUnsupported(support strimzi.Support) *blocker {
 		return nil
 	case mesh.No:
 		return &blocker{verdict.PrincipalStrimziVersion, script.At(support.Node), fmt.Sprintf(
-			"Strimzi is older than 0.46 (%s), so it drops %s and brokers with mesh identity crash-loop. Stay in plaintext until Strimzi is upgraded", support.Evidence, engineFactoryProperty)}
+			"Strimzi is older than 0.46 (%s), so it drops %s and brokers with mesh identity crash-loop. Stay in plaintext until Strimzi is upgraded", support.Evidence, identity.EngineFactoryProperty)}
 	default:
 		return unknownVersion("mesh identity needs Strimzi 0.46 or later", support)
 	}

@@ -119,7 +119,7 @@ func (e *ExternalListener) Brokers(ctx context.Context, namespace string, state 
 func (e *ExternalListener) Selector(namespace string) *document.Node {
 	name := workload.Identify(e.root).Name
 	if surroundings.KindOf(e.root) == ConfluentKafka {
-		return mapping("app", name, text("clusterId", namespace), text("type", "kafka"))
+		return document.View(document.NewString(name).WithKey("app"), document.NewString(namespace).WithKey("clusterId"), document.NewString("kafka").WithKey("type"))
 	}
 	return Selector(name)
 }

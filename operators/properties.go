@@ -8,8 +8,10 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
-	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -20,54 +22,29 @@ func (d *describer) configuration() map[string]workload.Setting {
 	all := map[string]workload.Setting{}
 	if authorization := d.part.Node.At(d.authorization...); len(d.authorization) > 0 {
 		if kind := authorization.Get("type"); kind.Text() != "" {
-			all["authorizer.class.name"] = writtenAt(kind, kind.Text())
+			all[identity.AuthorizerProperty] = operator.Setting(kind, kind.Text())
 		}
 		if users := authorization.Get("superUsers"); d.superUsers && len(users.Items()) > 0 {
 			var names []string
 			for _, user := range users.Items() {
 				names = append(names, user.Text())
 			}
-			all["super.users"] = writtenAt(users, strings.Join(names, ";"))
+			all[broker.SuperUsersProperty] = operator.Setting(users, strings.Join(names, ";"))
 		}
 	}
 	for _, path := range d.common {
-		addProperties(all, d.root.At(path...))
+		maps.Copy(all, Properties(d.root.At(path...)))
 	}
 	for _, path := range d.properties {
-		addProperties(all, d.part.Node.At(path...))
+		maps.Copy(all, Properties(d.part.Node.At(path...)))
 	}
 	return all
-}
-
-func writtenAt(node *document.Node, value string) workload.Setting {
-	return workload.Setting{Value: value, Known: !strings.Contains(value, "${"), Place: script.At(node), Source: script.FromFile}
 }
 
 // Properties parses a resource field that sets properties, as a mapping, a list of lines or a
 // string.
 func Properties(node *document.Node) map[string]workload.Setting {
-	all := map[string]workload.Setting{}
-	addProperties(all, node)
-	return all
-}
-
-// addProperties adds the properties in a mapping, a list of lines or a string to all.
-func addProperties(all map[string]workload.Setting, properties *document.Node) {
-	for _, entry := range properties.Entries() {
-		if value := script.Scalar(entry); value != "" {
-			all[entry.Key] = writtenAt(entry, value)
-		}
-	}
-	var lines script.Content
-	for _, item := range properties.Items() {
-		lines = append(lines, script.Line{Text: item.Text(), Sure: true, Place: script.Place{Node: item}, Source: script.FromFile})
-	}
-	offset := 0
-	for text := range strings.Lines(properties.Text()) {
-		lines = append(lines, script.Line{Text: strings.TrimRight(text, "\r\n"), Sure: true, Place: script.Place{Node: properties, Offset: offset}, Source: script.FromFile})
-		offset += len(text)
-	}
-	maps.Copy(all, workload.ReadSettings(lines))
+	return operator.Properties(node)
 }
 
 // maxVoters limits the size of the quorums that are examined. No working quorum is that large.
@@ -95,7 +72,7 @@ func (d *describer) voters(ctx context.Context, namespace, name string, state su
 // addVoters adds the voter list that the operator would generate for that many replicas, unless the
 // resource has its own, as for a quorum that spans clusters.
 func (d *describer) addVoters(settings map[string]workload.Setting, voters int64) {
-	property, separator, entry := "controller.quorum.voters", ",", "%d@%s-%[1]d:9093"
+	property, separator, entry := broker.VotersProperty, ",", "%d@%s-%[1]d:9093"
 	if d.part.Role == catalogue.ZooKeeper {
 		property, separator, entry = workload.ServersProperty, " ", "server.%d=%s-%[1]d:2888:3888"
 	}
@@ -106,5 +83,5 @@ func (d *describer) addVoters(settings map[string]workload.Setting, voters int64
 	for i := range voters {
 		all = append(all, fmt.Sprintf(entry, i, d.container))
 	}
-	settings[property] = writtenAt(d.part.Node.At(d.replicas...), strings.Join(all, separator))
+	settings[property] = operator.Setting(d.part.Node.At(d.replicas...), strings.Join(all, separator))
 }

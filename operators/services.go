@@ -1,7 +1,10 @@
 package operators
 
 import (
+	"context"
+
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -26,40 +29,25 @@ func Makes(root *document.Node, namespace string) *GeneratedPods {
 	return nil
 }
 
-// strimziBrokers returns nil if the listeners are in a format that Strimzi no longer supports.
-func strimziBrokers(m *strimzi.Model) (all []*GeneratedPods) {
-	if len(m.Listeners) == 0 {
-		return nil
-	}
-	services, listeners := m.Services(), make([]*document.Node, len(m.Listeners))
-	for i, listener := range m.Listeners {
-		listeners[i] = listener.Node
-	}
-	for _, g := range m.Brokers() {
-		all = append(all, &GeneratedPods{Services: services, Pod: surroundings.Object{Root: g.Pod}, Listeners: listeners})
-	}
-	return all
-}
-
-// serviceOf builds a Service, setting clusterIP if address is not empty.
-func serviceOf(name, namespace, address string, selector *document.Node, ports []*document.Node) surroundings.Object {
-	spec := []*document.Node{selector.WithKey("selector"), document.NewSequence(ports...).WithKey("ports")}
-	if address != "" {
-		spec = append(spec, text("clusterIP", address))
-	}
-	return surroundings.Object{Root: document.View(text("apiVersion", "v1"), text("kind", "Service"),
-		mapping("name", name, text("namespace", namespace)).WithKey("metadata"), document.View(spec...).WithKey("spec"))}
-}
-
 // Selector returns the labels with which Strimzi selects the broker pods of a Kafka resource.
 func Selector(name string) *document.Node {
 	m := strimzi.Model{Object: verdict.Object{Kind: surroundings.StrimziKafka.Name, Name: name}}
 	return m.Selector(strimzi.Node)
 }
 
-func text(key, value string) *document.Node { return document.NewString(value).WithKey(key) }
+// KoperatorCluster is Koperator's cluster resource kind.
+var KoperatorCluster = surroundings.KoperatorCluster
 
-// mapping builds a mapping from one string entry and further nodes.
-func mapping(key, value string, more ...*document.Node) *document.Node {
-	return document.View(append([]*document.Node{text(key, value)}, more...)...)
+// Brokers returns the objects that an operator generates for a resource's brokers, with one entry
+// per kind of pod. It returns nil if the resource's listener format is not supported.
+func Brokers(root *document.Node, namespace string) []*GeneratedPods {
+	return BrokersIn(context.Background(), root, namespace, surroundings.None{})
+}
+
+// BrokersIn is like Brokers, with one entry for each Strimzi node pool in the cluster state.
+func BrokersIn(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) (all []*GeneratedPods) {
+	for _, pods := range operator.Brokers(ctx, root, namespace, state) {
+		all = append(all, (*GeneratedPods)(pods))
+	}
+	return all
 }

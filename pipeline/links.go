@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -45,6 +46,10 @@ func (p *Pipeline) server(ctx context.Context, request Request, end *links.End, 
 	}
 	server.Complete = len(surface.Ports) > 0 && !slices.ContainsFunc(surface.Ports, func(port pods.Port) bool { return !port.TLSKnown }) &&
 		len(w.Processes) == len(slices.DeleteFunc(slices.Clone(w.Pod.At("spec", "containers").Items()), mesh.IsInjected))
+	for _, process := range w.Processes {
+		computed := func(listener *broker.Listener) bool { return listener.Port == 0 }
+		server.Complete = server.Complete && broker.Of(process).ListenersWhere(computed) == nil
+	}
 	if server.Broker = runsBroker(w); server.Broker {
 		for i := range server.Replicas {
 			server.Replicas[i].Advertised = p.advertised(ctx, template, state, &server.Replicas[i].Replica, server.Ports)
@@ -79,8 +84,7 @@ func (p *Pipeline) withPodListeners(ctx context.Context, w *workload.Workload, s
 		if pod == nil || len(pod.Processes) != len(w.Processes) || !pod.Processes[at].Complete() {
 			return nil, ""
 		}
-		setting, _ := pod.Processes[at].Property("listeners")
-		return pod, setting.Value
+		return pod, broker.Of(pod.Processes[at]).Value(broker.ListenersProperty).Text
 	}
 	first, listeners := read(&replicas[0])
 	if listeners == "" || strings.Contains(listeners, ".invalid") {
@@ -112,8 +116,8 @@ func (p *Pipeline) advertised(ctx context.Context, w *workload.Workload, state s
 	namespace := w.Object.Namespace
 	var byName map[string]string
 	complete := false
-	if broker := brokerOf(p.catalogue.Recognise(ctx, replica.Apply(w.Root, namespace), namespace, state)); broker != nil {
-		byName, complete = broker.Advertised(replica.FQDN(namespace))
+	if process := brokerOf(p.catalogue.Recognise(ctx, replica.Apply(w.Root, namespace), namespace, state)); process != nil {
+		byName, complete = process.Advertised(replica.FQDN(namespace))
 	}
 	byPort := map[int]string{}
 	for i := range ports {

@@ -8,10 +8,10 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -174,7 +174,7 @@ func (n *Network) assumedLinks(ctx context.Context, from *Member) (all []control
 
 func requestsIdentity(server *links.Server) bool {
 	return slices.ContainsFunc(server.Ports, func(port links.ListeningPort) bool { return port.MeshIdentity }) ||
-		server.Pod.At("metadata", "annotations", mutators.Annotation(mutators.PrincipalBuilder{}.Name())).Text() == string(settings.Enforce)
+		broker.ReadIdentityRequest(server.Pod.At("metadata", "annotations"), surroundings.Namespace{}, "").Enforced()
 }
 
 // controllerStandIn returns the controller's pod as the chart creates it without rbacSync.podLabels.

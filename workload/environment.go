@@ -256,9 +256,10 @@ func (p *Process) byDefault(name string) (Setting, bool) {
 			from.Known = value != "" && !strings.ContainsAny(value, "$`")
 		}
 		if !from.Known {
-			value = ""
+			// One computed port leaves the other listeners known.
+			return Setting{Shape: value, Source: script.FromDefault}, true
 		}
-		return Setting{Value: value, Known: from.Known, Source: script.FromDefault}, true
+		return Setting{Value: value, Known: true, Source: script.FromDefault}, true
 	}
 	value, ok := p.Distribution.Defaults[name]
 	return Setting{Value: value, Known: ok, Source: script.FromDefault}, ok

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/findings/about"
+	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -27,7 +28,7 @@ var accessTable = []facts.Row{
 		"the first such permission, such as pods/exec, or the ClusterRole that grants all of them; empty if there is none",
 		(*podAccess).wayIn, (*podAccess).place),
 	facts.Text("pods_are_trusted", facts.Answers,
-		"whether the namespace enforces principal-builder, so that any process in a broker pod can claim any identity",
+		"whether the namespace or one of its Kafka workloads enforces principal-builder, so that any process in a broker pod can claim any identity",
 		(*podAccess).podsAreTrusted, (*podAccess).root),
 	facts.Text("waypoint", nil,
 		"the waypoint, as NAMESPACE/NAME, whose service account is bound to a Role with Kafka rules; empty if there is none",
@@ -37,7 +38,8 @@ var accessTable = []facts.Row{
 // podAccess is a Role or RoleBinding and the access to pods that it grants.
 type podAccess struct {
 	facts.Home
-	trusted mesh.Answer
+	// trusted searches the namespace, which few Roles make necessary.
+	trusted func() mesh.Answer
 	way     string
 	at      facts.Place
 
@@ -62,18 +64,10 @@ var podSubresources = []struct {
 // podAccessClusterRoles are the built-in ClusterRoles that grant all of podSubresources.
 var podAccessClusterRoles = []string{"admin", "cluster-admin", "edit"}
 
-// identityAnnotation enables mesh identity, under which brokers trust every process in their pod.
-const identityAnnotation = "sluice.dev/principal-builder"
-
 func accesses(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
-	a := &podAccess{Home: in, trusted: mesh.Unknown, at: facts.At(in.Root), atWaypoint: facts.At(in.Root)}
+	a := &podAccess{Home: in, at: facts.At(in.Root), atWaypoint: facts.At(in.Root)}
+	a.trusted = func() mesh.Answer { return featurefacts.RequestsIdentity(ctx, state, in.Name.Namespace) }
 	a.bound = func() []about.Item { return kafkaroles.BoundTo(ctx, state, in.Name) }
-	if namespace, seen := state.Namespace(ctx, in.Name.Namespace); seen == surroundings.Found {
-		a.trusted = mesh.No
-		if namespace.Annotations[identityAnnotation] == "enforce" {
-			a.trusted = mesh.Yes
-		}
-	}
 	if ref := in.Root.Get("roleRef"); ref != nil {
 		if name := ref.Get("name"); ref.Get("kind").Text() == "ClusterRole" && slices.Contains(podAccessClusterRoles, name.Text()) {
 			a.way, a.at = "ClusterRole "+name.Text(), facts.At(name)
@@ -167,4 +161,4 @@ func (a *podAccess) root() facts.Place   { return facts.At(a.Root) }
 func (a *podAccess) place() facts.Place  { return a.at }
 func (a *podAccess) enters() any         { return a.way != "" }
 func (a *podAccess) wayIn() any          { return a.way }
-func (a *podAccess) podsAreTrusted() any { return string(a.trusted) }
+func (a *podAccess) podsAreTrusted() any { return string(a.trusted()) }

@@ -3,13 +3,13 @@ package objects
 import (
 	"cmp"
 	"context"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
@@ -57,7 +57,7 @@ func mirrors(ctx context.Context, w *workload.Workload, in facts.Home, state sur
 			continue
 		}
 		for _, m := range dedicatedMirrors(w, process, in) {
-			m.same = func() bool { return isSameCluster(ctx, state, m.source, m.target, in.Name.Namespace) }
+			m.same = func() bool { return isSameCluster(ctx, state, m.source, m.target, originOf(in)) }
 			all = append(all, m)
 		}
 	}
@@ -124,7 +124,7 @@ func strimziMirrors(ctx context.Context, in facts.Home, state surroundings.Surro
 			settings:   func(name string) string { return read.Settings[name] },
 			connectors: strimziConnectors(spec, one),
 		}
-		m.same = func() bool { return isSameCluster(ctx, state, m.source, m.target, in.Name.Namespace) }
+		m.same = func() bool { return isSameCluster(ctx, state, m.source, m.target, originOf(in)) }
 		if source := m.connectors.source; source == nil || source.is("enabled", true) != mesh.No {
 			all = append(all, m)
 		}
@@ -149,23 +149,13 @@ func isListSeparator(r rune) bool { return r == ',' || r == ' ' }
 // maxClusters is the maximum number of clusters checked per MirrorMaker.
 const maxClusters = 32
 
-// isSameCluster reports whether two bootstrap server lists share an address, or use Services that
-// select the same pods.
-func isSameCluster(ctx context.Context, state surroundings.Surroundings, one, other, namespace string) bool {
+// isSameCluster reports whether two bootstrap server lists share an address or lead to the same brokers.
+func isSameCluster(ctx context.Context, state surroundings.Surroundings, one, other string, from topology.Origin) bool {
 	for _, a := range strings.FieldsFunc(one, isListSeparator) {
 		for _, b := range strings.FieldsFunc(other, isListSeparator) {
-			if strings.EqualFold(a, b) {
-				return true
-			}
 			host, _, _ := strings.Cut(a, ":")
 			otherHost, _, _ := strings.Cut(b, ":")
-			service, known := mesh.ResolveHost(ctx, state, host, namespace)
-			otherService, otherKnown := mesh.ResolveHost(ctx, state, otherHost, namespace)
-			if known != surroundings.Found || otherKnown != surroundings.Found || service.Namespace != otherService.Namespace {
-				continue
-			}
-			pods := surroundings.Labels(service.Service.Root.At("spec", "selector"))
-			if service.Name == otherService.Name || len(pods) > 0 && maps.Equal(pods, surroundings.Labels(otherService.Service.Root.At("spec", "selector"))) {
+			if strings.EqualFold(a, b) || topology.SameServers(ctx, state, from, host, otherHost) {
 				return true
 			}
 		}
@@ -217,3 +207,12 @@ func (m *mirror) sourceName() any    { return m.from }
 func (m *mirror) targetName() any    { return m.to }
 func (m *mirror) address() any       { return m.source }
 func (m *mirror) place() facts.Place { return facts.PlaceOf(m.at) }
+
+// originOf returns the pod of an object as the origin of name lookups.
+func originOf(in facts.Home) topology.Origin {
+	from := topology.Origin{Namespace: in.Name.Namespace}
+	if w := workload.Outline(in.Root, in.Name.Namespace); w != nil {
+		from.Pod = w.Pod
+	}
+	return from
+}

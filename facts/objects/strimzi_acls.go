@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -101,10 +102,10 @@ func (k *kafkaResource) unmatched(whose string, ignored strimzi.IgnoredUsers, in
 	case ignored.External:
 		risk.kind, risk.remedy = riskCertain, "Append |"+strimzi.AllServiceAccounts+" in the ConfigMap and restart the Entity Operator. Then write the ACLs again."
 	case !inUse && k.phase == "":
-		risk.kind, risk.remedy = riskPossible, "sluice inject sets it for a new cluster. For a running cluster, start with the annotation "+phaseAnnotation+": plaintext."
+		risk.kind, risk.remedy = riskPossible, "sluice inject sets it for a new cluster. For a running cluster, start with the annotation "+broker.PhaseAnnotation+": plaintext."
 	case (k.phase == "moving" || k.phase == "moved") && !slices.ContainsFunc(k.listeners(), strimzi.UsesMeshIdentity):
 		// An automatic fix would let inject convert the listener in the same apply.
-		risk.kind, risk.remedy = riskCertain, "Set the annotation "+phaseAnnotation+" to plaintext and run sluice inject, which sets the pattern. "+risk.remedy
+		risk.kind, risk.remedy = riskCertain, "Set the annotation "+broker.PhaseAnnotation+" to plaintext and run sluice inject, which sets the pattern. "+risk.remedy
 	default:
 		risk.remedy = "Make " + strimzi.IgnoredUsersVariable + " match " + strimzi.AllServiceAccounts + " in spec.entityOperator.template.userOperatorContainer.env. " + risk.remedy
 	}

@@ -7,15 +7,10 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
-)
-
-// The annotations that request mesh identity, as package mutators defines them.
-const (
-	phaseAnnotation   = "sluice.dev/identity-phase"
-	requestAnnotation = "sluice.dev/principal-builder"
 )
 
 // kafkaResource is what the subjects within one Kafka resource share.
@@ -30,17 +25,12 @@ type kafkaResource struct {
 
 func readKafkaResource(ctx context.Context, in facts.Home, state surroundings.Surroundings) *kafkaResource {
 	namespace, _ := state.Namespace(ctx, in.Name.Namespace)
-	annotation := func(key string) string {
-		if own := in.Root.At("spec", "kafka", "template", "pod", "metadata", "annotations", key); own != nil {
-			return own.Text()
-		}
-		return namespace.Annotations[key]
-	}
+	request := broker.ReadIdentityRequest(in.Root.At("spec", "kafka", "template", "pod", "metadata", "annotations"), namespace, "")
 	domain, _ := mesh.TrustDomain(ctx, mesh.Sidecar{}, state)
 	return &kafkaResource{
 		Home: in, version: strimzi.InferVersion(ctx, in.Root, in.Name.Namespace, state), trustDomain: domain,
 		internal: strimzi.ReadInternalSecurity(ctx, in.Root, in.Name.Namespace, state),
-		phase:    annotation(phaseAnnotation), request: annotation(requestAnnotation),
+		phase:    request.Phase, request: request.Mode,
 	}
 }
 
@@ -53,7 +43,7 @@ func (k *kafkaResource) plansIdentity() bool {
 	if k.request != "enforce" && (k.request != "" || k.phase == "") {
 		return false
 	}
-	return k.Root.At("spec", "kafka", "template", "pod", "metadata", "annotations", phaseAnnotation) != nil ||
+	return k.Root.At("spec", "kafka", "template", "pod", "metadata", "annotations", broker.PhaseAnnotation) != nil ||
 		slices.ContainsFunc(strimzi.AnonymousListeners(k.Root), func(listener *document.Node) bool { return !listener.Get("tls").IsTrue() })
 }
 

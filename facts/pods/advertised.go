@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -92,7 +93,7 @@ func (p *process) sharedNames() (names []string) {
 	hosts := []string{setting.Written()}
 	if p.Role == catalogue.Broker {
 		hosts = nil
-		for _, listener := range workload.ReadListeners(setting.Written()) {
+		for _, listener := range p.brokerConfig().Advertised() {
 			hosts = append(hosts, listener.Host)
 		}
 	}
@@ -128,7 +129,7 @@ func (p *process) sharedNamePlace() facts.Place {
 }
 
 func (p *process) advertisedListeners() []advertisement {
-	setting, ok := p.Property("advertised.listeners")
+	setting, ok := p.Property(broker.AdvertisedProperty)
 	if !ok {
 		return nil
 	}
@@ -137,7 +138,7 @@ func (p *process) advertisedListeners() []advertisement {
 		ports[listener.Name] = listener.Port
 	}
 	var all []advertisement
-	for _, listener := range workload.ReadListeners(setting.Written()) {
+	for _, listener := range p.brokerConfig().Advertised() {
 		port, known := ports[listener.Name]
 		if !known || port == 0 {
 			port = listener.Port
@@ -150,8 +151,8 @@ func (p *process) advertisedListeners() []advertisement {
 // advertisedAs returns the advertised host:port of the named listener and its source position, or
 // "" if it has none.
 func (p *process) advertisedAs(name string) (address string, at script.Place) {
-	setting, _ := p.Property("advertised.listeners")
-	for _, listener := range workload.ReadListeners(setting.Written()) {
+	setting, _ := p.Property(broker.AdvertisedProperty)
+	for _, listener := range p.brokerConfig().Advertised() {
 		if name != "" && listener.Name == name && listener.Host != "" && listener.Port != 0 {
 			return net.JoinHostPort(strings.Trim(listener.Host, "[]"), strconv.Itoa(listener.Port)), setting.Place
 		}
@@ -225,12 +226,11 @@ func refersTo(text, variable string) bool {
 func (p *process) advertisesLocalhost() any { return first(p.localhostListeners()) }
 
 func (p *process) localhostListeners() (names []string) {
-	setting, _ := p.Property("advertised.listeners")
 	ports := map[string]int{}
 	for _, listener := range p.listeners() {
 		ports[listener.Name] = listener.Port
 	}
-	for _, listener := range workload.ReadListeners(setting.Written()) {
+	for _, listener := range p.brokerConfig().Advertised() {
 		if slices.Contains(p.ControllerListeners(), listener.Name) || p.isNodeOnly(listener.Name) || !p.isServed(cmp.Or(ports[listener.Name], listener.Port)) {
 			continue
 		}
@@ -243,7 +243,7 @@ func (p *process) localhostListeners() (names []string) {
 }
 
 func (p *process) advertisesLocalhostPlace() facts.Place {
-	if setting, _ := p.Property("advertised.listeners"); setting.Node != nil {
+	if setting, _ := p.Property(broker.AdvertisedProperty); setting.Node != nil {
 		return facts.PlaceOf(setting.Place)
 	}
 	return p.container()

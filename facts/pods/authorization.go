@@ -1,8 +1,6 @@
 package pods
 
 import (
-	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,10 +10,11 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
-	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -52,7 +51,6 @@ var builtInAuthorizers = []string{
 }
 
 func simpleName(class string) string {
-	class = cmp.Or(countedAuthorizers[class], class)
 	return class[strings.LastIndexByte(class, '.')+1:]
 }
 
@@ -61,7 +59,6 @@ var ErrNoAuthorizer = errors.New("this cluster has no authorizer, so it ignores 
 
 // requireACLAuthorizer returns an error unless the class decides by ACLs alone.
 func requireACLAuthorizer(class string) error {
-	class = cmp.Or(countedAuthorizers[class], class)
 	if slices.Contains(builtInAuthorizers, class) {
 		return nil
 	}
@@ -70,8 +67,7 @@ func requireACLAuthorizer(class string) error {
 
 // requireManagedACLs returns an error unless a Strimzi authorization of type custom behaves like
 // type simple.
-func requireManagedACLs(authorization *document.Node) error {
-	class := authorization.Get("authorizerClass").Text()
+func requireManagedACLs(authorization *document.Node, class string) error {
 	if class == "" {
 		return errors.New("this cluster's custom authorization has no authorizerClass")
 	}
@@ -98,68 +94,48 @@ func (p *process) authorization() *Authorization {
 			}
 		}
 	}
-	a.readProperties(p.textOf)
+	a.read(p.brokerConfig())
 	return a
 }
 
-// readProperties reads the settings from a broker config. textOf returns "unknown" for an unknown value.
-func (a *Authorization) readProperties(textOf func(property string) string) {
-	read := func(property string) string {
-		text := textOf(property)
-		if text == string(mesh.Unknown) {
-			a.Unseen = append(a.Unseen, property)
-			return ""
-		}
-		return text
-	}
-	switch class := read(identity.AuthorizerProperty); {
-	case class != "":
-		a.Authorizer, a.Undecided = simpleName(class), requireACLAuthorizer(class)
-	case len(a.Unseen) == 0:
+// read takes the settings from a broker config.
+func (a *Authorization) read(config *broker.Config) {
+	switch class := config.Authorizer(); {
+	case class.Unknown:
+		a.Unseen = append(a.Unseen, identity.AuthorizerProperty)
+	case class.Text == "":
 		a.Undecided = ErrNoAuthorizer
 		return
+	default:
+		a.Authorizer, a.Undecided = simpleName(class.Text), requireACLAuthorizer(class.Text)
 	}
-	for user := range strings.SplitSeq(read(superUsersProperty), ";") {
-		if user = strings.TrimSpace(user); user != "" {
-			a.SuperUsers = append(a.SuperUsers, user)
-		}
-	}
-	a.AllowIfNone = strings.EqualFold(read(allowEveryoneProperty), "true")
+	a.readExceptions(config)
 }
 
-// koperatorAuthorization reads the authorization settings from a Koperator KafkaCluster. A property
-// that a single broker overrides is unknown.
-func koperatorAuthorization(in facts.Home) *Authorization {
-	spec := in.Root.Get("spec")
-	a := &Authorization{Brokers: in.Name, Cluster: ClusterName{in.Name.Namespace, in.Name.Name}, Operated: true, At: in.Root}
-	settingsOf := func(holder *document.Node) map[string]workload.Setting {
-		return workload.ReadSettings(script.ContentOf(&script.ConfigText{Text: document.Text{Value: holder.Get("readOnlyConfig").Text()}}, holder))
-	}
-	shared := settingsOf(spec)
-	a.readProperties(func(property string) string {
-		for _, broker := range spec.Get("brokers").Items() {
-			if own, set := settingsOf(broker)[property]; set && own.Value != shared[property].Value {
-				return string(mesh.Unknown)
-			}
+// readExceptions takes the settings that allow a request without an ACL.
+func (a *Authorization) readExceptions(config *broker.Config) {
+	for _, property := range []string{broker.SuperUsersProperty, broker.AllowEveryoneProperty} {
+		if config.Value(property).Unknown {
+			a.Unseen = append(a.Unseen, property)
 		}
-		return strings.TrimSpace(shared[property].Value)
-	})
-	return a
+	}
+	a.SuperUsers = config.SuperUsers()
+	a.AllowIfNone = config.AllowsEveryone() == mesh.Yes
 }
 
-// strimziAuthorization reads the authorization settings from a Strimzi Kafka resource.
-func strimziAuthorization(in facts.Home) *Authorization {
-	kafka := in.Root.At("spec", "kafka")
-	a := &Authorization{Brokers: in.Name, Cluster: ClusterName{in.Name.Namespace, in.Name.Name}, Operated: true, At: in.Root}
-	authorization := kafka.Get("authorization")
-	operator := in.Root.At("spec", "entityOperator")
-	managesAllUsers := operator.Get("userOperator") != nil && document.EnvEntry(operator.At("template", "userOperatorContainer"), operators.IgnoredUsersVariable) == nil
+// readStrimzi takes the settings from a Strimzi Kafka resource, whose authorization type also decides
+// whether the operator manages ACLs.
+func (a *Authorization) readStrimzi(resource *document.Node, config *broker.Config) {
+	authorization := resource.At("spec", "kafka", "authorization")
+	entity := resource.At("spec", "entityOperator")
+	managesAllUsers := entity.Get("userOperator") != nil && document.EnvEntry(entity.At("template", "userOperatorContainer"), operators.IgnoredUsersVariable) == nil
 	switch kind := authorization.Get("type").Text(); kind {
 	case "simple":
 		a.Keeps = managesAllUsers
 	case "custom":
-		a.Authorizer = simpleName(authorization.Get("authorizerClass").Text())
-		if err := requireManagedACLs(authorization); err != nil {
+		class := config.Authorizer().Text
+		a.Authorizer = simpleName(class)
+		if err := requireManagedACLs(authorization, class); err != nil {
 			a.At, a.Undecided = authorization, err
 		} else {
 			a.Keeps = managesAllUsers
@@ -169,30 +145,22 @@ func strimziAuthorization(in facts.Home) *Authorization {
 	default:
 		a.At, a.Undecided = authorization, fmt.Errorf("this cluster's authorization type is %s, which does not decide by ACLs alone", kind)
 	}
-	// With other authentication than its own certificates, Strimzi's super users depend on its version.
-	if strimzi.ReadInternalSecurity(context.Background(), in.Root, in.Name.Namespace, surroundings.None{}).Authenticated != mesh.Yes {
-		a.Unseen = []string{superUsersProperty}
-	} else {
-		a.SuperUsers = strimzi.OwnSuperUsers(in.Name.Name)
-	}
-	for _, user := range authorization.Get("superUsers").Items() {
-		a.SuperUsers = append(a.SuperUsers, "User:"+script.Scalar(user))
-	}
-	open := kafka.At("config", allowEveryoneProperty)
-	a.AllowIfNone = open.IsTrue() || strings.EqualFold(open.Text(), "true")
-	return a
+	a.readExceptions(config)
 }
 
 // Described returns the listeners and authorization settings of a Strimzi Kafka resource, the
 // authorization settings of a Koperator KafkaCluster, or nil for any other object.
 func Described(root *document.Node, namespace string) ([]ClientListener, *Authorization) {
-	switch surroundings.KindOf(root) {
-	case surroundings.StrimziKafka:
-		in := facts.HomeOf(surroundings.Object{Root: root}, namespace)
-		return strimziListeners(in), strimziAuthorization(in)
-	case surroundings.KoperatorCluster:
-		return nil, koperatorAuthorization(facts.HomeOf(surroundings.Object{Root: root}, namespace))
-	default:
+	config := operator.Config(root)
+	if config == nil {
 		return nil, nil
 	}
+	in := facts.HomeOf(surroundings.Object{Root: root}, namespace)
+	a := &Authorization{Brokers: in.Name, Cluster: ClusterName{in.Name.Namespace, in.Name.Name}, Operated: true, At: root}
+	if surroundings.KindOf(root) != surroundings.StrimziKafka {
+		a.read(config)
+		return nil, a
+	}
+	a.readStrimzi(root, config)
+	return strimziListeners(in), a
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -21,7 +22,7 @@ var bindFacts = []facts.Row{
 		(*process).unreachedAddress, (*process).listenersPlace),
 }
 
-func (p *process) listenersPlace() facts.Place { return p.settingPlace(listenersProperty) }
+func (p *process) listenersPlace() facts.Place { return p.settingPlace(broker.ListenersProperty) }
 
 func (p *process) unreachedListener() any {
 	name, _ := p.unreached()
@@ -47,9 +48,8 @@ func (p *process) unreachedListeners() (all []boundListener) {
 	if p.Role != catalogue.Broker {
 		return nil
 	}
-	controllers := p.ControllerListeners()
 	for _, listener := range p.listeners() {
-		if address := p.unreachableBinding(listener); address != "" && !slices.Contains(controllers, listener.Name) {
+		if address := p.unreachableBinding(listener.Listener); address != "" && !listener.Controller {
 			all = append(all, boundListener{listener.Name, address})
 		}
 	}
@@ -62,7 +62,7 @@ func (p *process) unreachableBinding(listener workload.Listener) string {
 	if _, intercepted := p.intercepted(listener.Port); !intercepted {
 		return ""
 	}
-	setting, _ := p.Property(listenersProperty)
+	setting, _ := p.Property(broker.ListenersProperty)
 	toLocalhost := p.inboundDelivery() == string(surroundings.DeliveryLocalhost)
 	switch loopback := workload.IsLoopback(listener.Host); {
 	case toLocalhost && !loopback && p.isPodHost(listener.Host, setting):
@@ -88,8 +88,7 @@ func (p *process) isPodHost(host string, setting workload.Setting) bool {
 // advertisesElsewhere reports whether the named listener advertises an address other than
 // localhost.
 func (p *process) advertisesElsewhere(name string) bool {
-	setting, _ := p.Property("advertised.listeners")
-	return slices.ContainsFunc(workload.ReadListeners(setting.Written()), func(listener workload.Listener) bool {
+	return slices.ContainsFunc(p.brokerConfig().Advertised(), func(listener workload.Listener) bool {
 		return listener.Name == name && listener.Host != "" && !workload.IsLoopback(listener.Host)
 	})
 }

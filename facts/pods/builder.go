@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -18,17 +19,17 @@ func (p *process) foundBuilder() foundBuilder {
 	if p.cache.builder != nil {
 		return *p.cache.builder
 	}
-	found := foundBuilder{property: principalBuilderProperty}
+	found := foundBuilder{property: broker.PrincipalBuilderProperty}
 	p.cache.builder = &found
 	if !p.Role.ServesKafka() {
 		return found
 	}
-	if found.class = customBuilder(p.textOf(principalBuilderProperty)); found.class != "" {
+	if found.class = p.builderClass(broker.PrincipalBuilderProperty); found.class != "" {
 		return found
 	}
 	for _, listener := range p.ownListeners() {
-		property := workload.ListenerProperty(listener.Name, principalBuilderProperty)
-		if class := customBuilder(p.textOf(property)); class != "" {
+		property := workload.ListenerProperty(listener.Name, broker.PrincipalBuilderProperty)
+		if class := p.builderClass(property); class != "" {
 			found.class, found.property = class, property
 			return found
 		}
@@ -145,12 +146,9 @@ var headerFacts = []facts.Row{
 		(*process).headerlessPort, (*process).headerlessPlace),
 }
 
-const engineFactoryProperty = identity.EngineFactoryProperty
-
-// expectsHeader reports whether a listener uses the plugin's SSL engine, which reads the identity
-// header in place of a TLS handshake.
-func (p *process) expectsHeader(listener string) bool {
-	return strings.HasSuffix(p.listenerProperty(listener, engineFactoryProperty), ".MeshIdentitySslEngineFactory")
+// builderClass returns a principal builder as the facts name it: empty for Kafka's own.
+func (p *process) builderClass(property string) string {
+	return factText(broker.CustomBuilder(p.brokerConfig().Value(property)))
 }
 
 func (p *process) headerlessPort() any { return first(p.headerlessPorts()) }
@@ -161,7 +159,7 @@ func (p *process) headerlessPorts() (ports []int) {
 	}
 	labels := p.Pod.At("metadata", "labels")
 	for _, listener := range p.listeners() {
-		if listener.Port != 0 && p.expectsHeader(listener.Name) && labels.Get(identity.Label(listener.Port)).Text() != identity.LabelValue {
+		if listener.Port != 0 && listener.MeshIdentity && labels.Get(identity.Label(listener.Port)).Text() != identity.LabelValue {
 			ports = append(ports, listener.Port)
 		}
 	}

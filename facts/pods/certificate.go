@@ -129,7 +129,7 @@ func isTrueText(text string) bool { return facts.IsOneOf(strings.TrimSpace(text)
 // is in the mounted Secret. If the keystore is unknown or not in a Secret, it is assumed to be
 // built from the Certificate only if the process has no other.
 func (c *certificate) servedBy(listener string) bool {
-	volume := c.VolumeAt(c.Container, c.listenerProperty(listener, keyStoreProperty)).Get("name").Text()
+	volume := c.VolumeAt(c.Container, c.brokerConfig().ForListener(listener, keyStoreProperty).Text).Get("name").Text()
 	if len(c.secretVolumes()[volume]) == 0 {
 		return c.only
 	}
@@ -138,10 +138,8 @@ func (c *certificate) servedBy(listener string) bool {
 
 // advertisedHosts returns the advertised hosts of the TLS listeners that present the Certificate.
 func (c *certificate) advertisedHosts() (hosts []string) {
-	read := c.listenerConfig()
-	setting, _ := c.Property("advertised.listeners")
-	for _, listener := range workload.ReadListeners(setting.Written()) {
-		if strings.HasSuffix(read.protocols.Of(listener.Name), "SSL") && listener.Host != "" && c.servedBy(listener.Name) {
+	for _, listener := range c.brokerConfig().Advertised() {
+		if own := c.brokerConfig().Listener(listener.Name); own.Certain && workload.IsTLS(own.Protocol) && listener.Host != "" && c.servedBy(listener.Name) {
 			hosts = append(hosts, listener.Host)
 		}
 	}
@@ -203,9 +201,8 @@ func (c *certificate) lacksClientUsage() any {
 	if !c.Role.ServesKafka() || !has("server auth") || has("client auth") {
 		return false
 	}
-	read := c.listenerConfig()
 	for _, name := range c.NodeListeners() {
-		if read.known && read.protocols.Of(name) == "SSL" && c.requiresCertificate(name) != mesh.No && c.servedBy(name) {
+		if listener := c.brokerConfig().Listener(name); listener.Certain && listener.Protocol == "SSL" && listener.Certificate != mesh.No && c.servedBy(name) {
 			return true
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/ambientpath"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -108,17 +109,14 @@ func Doors(ctx context.Context, w *workload.Workload, state surroundings.Surroun
 
 // setAuthMethod determines how the broker authenticates clients of a listener.
 func (p *process) setAuthMethod(client *ClientListener) {
-	builder := p.builderOf(client.Listener)
-	switch {
-	case p.expectsHeader(client.Listener) && strings.HasSuffix(builder, ".MeshPrincipalBuilder"):
+	listener := p.brokerConfig().Listener(client.Listener)
+	switch from := listener.PrincipalFrom(); {
+	case from == broker.AuthMesh:
 		client.setMeshIdentity(p.textOf(identity.TrustDomainsProperty), p.trustDomain(), p.textOf(identity.NameProperty))
-	case builder != "" || p.mayBeBanzaiFork():
+	case from != p.authOf(listener), p.mayBeBanzaiFork(), from == broker.AuthCertificate && p.mappingRules() == true:
 		client.By = KnownUnseen
 	default:
-		client.By = AuthMethod(p.listenerAuth(client.Listener))
-		if client.By == KnownByCertificate && p.mappingRules() == true {
-			client.By = KnownUnseen
-		}
+		client.By = AuthMethod(from)
 	}
 }
 
@@ -161,24 +159,17 @@ func singleDomain(domains string) string {
 	return domains
 }
 
-// strimziAuthMethods maps Strimzi's authentication types to methods.
-var strimziAuthMethods = map[string]AuthMethod{"": KnownByNothing, "tls": KnownByCertificate, "scram-sha-512": KnownByPassword}
-
 // strimziListeners returns the listeners of a Strimzi Kafka resource.
 func strimziListeners(in facts.Home) (listeners []ClientListener) {
 	for _, l := range strimzi.Listeners(in.Root) {
-		listener := l.Node
-		by, ok := strimziAuthMethods[listener.At("authentication", "type").Text()]
-		if !ok {
-			by = KnownUnseen
-		}
+		by := new(strimzi.ReadListener(in.Root, l.Node)).PrincipalFrom()
 		client := ClientListener{
-			Brokers: in.Name, Listener: l.Name, By: by, Port: l.Port, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
+			Brokers: in.Name, Listener: l.Name, By: AuthMethod(by), Port: l.Port, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
 			SecretPrefix:  in.Root.At("spec", "entityOperator", "userOperator", "secretPrefix").Text(),
 			UserNamespace: strimzi.WatchedNamespace(in.Root, in.Name.Namespace),
 		}
 		config := in.Root.At("spec", "kafka", "config")
-		if strings.HasSuffix(listener.At("authentication", "listenerConfig", principalBuilderProperty).Text(), ".MeshPrincipalBuilder") {
+		if by == broker.AuthMesh {
 			trusted := config.Get(identity.TrustDomainsProperty).Text()
 			client.setMeshIdentity(trusted, singleDomain(trusted), config.Get(identity.NameProperty).Text())
 		}

@@ -2,74 +2,35 @@ package pods
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 func (p *process) clientsKnownBy() any {
 	if !p.Role.ServesKafka() {
 		return ""
 	}
-	read := p.listenerConfig()
-	if !read.known || len(read.listeners) == 0 || p.mayBeBanzaiFork() {
-		return string(mesh.Unknown)
+	listeners := p.knownListeners()
+	if len(listeners) == 0 || p.mayBeBanzaiFork() {
+		return string(broker.AuthUnknown)
 	}
-	by := map[string]bool{}
-	for _, listener := range read.listeners {
-		by[p.listenerAuth(listener.Name)] = true
-	}
-	for _, most := range []string{"certificate", string(mesh.Unknown), "password"} {
-		if by[most] {
-			return most
+	for _, most := range []broker.Auth{broker.AuthCertificate, broker.AuthUnknown, broker.AuthSASL} {
+		if slices.ContainsFunc(listeners, func(listener broker.Listener) bool { return p.authOf(&listener) == most }) {
+			return string(most)
 		}
 	}
-	return "nothing"
+	return string(broker.AuthNone)
 }
 
-// listenerAuth returns how one listener authenticates clients, as a value of the fact
-// clients_known_by.
-func (p *process) listenerAuth(listener string) string {
-	protocol := p.listenerConfig().protocols.Of(listener)
-	asked := mesh.No
-	if protocol == "SSL" {
-		asked = p.requiresCertificate(listener)
+// authOf returns how a listener will authenticate clients. The webhook may yet give it mesh identity.
+func (p *process) authOf(listener *broker.Listener) broker.Auth {
+	if listener.IsPlaintext() && p.AwaitsIdentity {
+		return broker.AuthUnknown
 	}
-	switch {
-	case protocol == "" || asked == mesh.Unknown, protocol == "PLAINTEXT" && p.AwaitsIdentity:
-		return string(mesh.Unknown)
-	case asked == mesh.Yes:
-		return "certificate"
-	case protocol == "PLAINTEXT" || protocol == "SSL":
-		return "nothing"
-	default:
-		return "password"
-	}
-}
-
-// requiresCertificate reports whether an SSL listener requires a client certificate. By default it
-// does not, and clients are User:ANONYMOUS. With ssl.client.auth=requested it is up to each client,
-// so the answer is unknown.
-func (p *process) requiresCertificate(listener string) mesh.Answer {
-	if p.expectsHeader(listener) {
-		return mesh.Yes // the sidecar has verified the client's certificate
-	}
-	if !slices.ContainsFunc(p.listeners(), func(own workload.Listener) bool { return strings.EqualFold(own.Name, listener) }) {
-		return mesh.Unknown // the listener is configured on other nodes
-	}
-	switch asked := p.textFor(listener, clientAuthProperty); {
-	case strings.EqualFold(asked, "required"):
-		return mesh.Yes
-	case strings.EqualFold(asked, "none"):
-		return mesh.No
-	case asked == "" && (p.Distribution.Name != "bitnami-kafka" || p.Reading != workload.Read):
-		return mesh.No // Bitnami's scripts would default to "required" or KAFKA_TLS_CLIENT_AUTH
-	default:
-		return mesh.Unknown
-	}
+	return listener.Auth
 }
 
 func (p *process) nodesKnown() any {
@@ -89,16 +50,16 @@ func (p *process) controllersKnown() any {
 
 // authenticates reports whether all of the given listeners authenticate their clients.
 func (p *process) authenticates(listeners []string) mesh.Answer {
-	if len(listeners) == 0 || !p.listenerConfig().known || p.mayBeBanzaiFork() {
+	if len(listeners) == 0 || !p.brokerConfig().ListenersKnown() || p.mayBeBanzaiFork() {
 		return mesh.Unknown
 	}
 	answer := mesh.Yes
 	for _, name := range listeners {
-		by, builder := p.listenerAuth(name), p.builderOf(name)
-		switch {
-		case by == "nothing" && (builder == "" || knownBuilders[builder].certificate):
+		listener := p.brokerConfig().Listener(name)
+		switch auth := p.authOf(listener); {
+		case auth == broker.AuthNone && (listener.Builder.IsEmpty() || knownBuilders[listener.Builder.Text].certificate):
 			return mesh.No
-		case by == "nothing" || by == string(mesh.Unknown):
+		case auth == broker.AuthNone || auth == broker.AuthUnknown:
 			answer = mesh.Unknown
 		}
 	}
@@ -128,17 +89,16 @@ func (p *process) exposedListener() exposedListener {
 }
 
 func (p *process) exposedListeners() (all []exposedListener) {
-	read := p.listenerConfig()
-	if !read.known || p.mayBeBanzaiFork() {
+	if p.mayBeBanzaiFork() {
 		return nil
 	}
-	for _, listener := range read.listeners {
+	for _, listener := range p.knownListeners() {
 		way, at := p.exposure(listener.Port)
 		if way == "" {
 			continue
 		}
-		if identified := p.expectsHeader(listener.Name); identified || p.listenerAuth(listener.Name) == "nothing" {
-			refuses := identified || (p.membership.Answer != mesh.No || p.isAmbient()) && p.mtlsOf(listener.Port) == "strict"
+		if listener.MeshIdentity || p.authOf(&listener) == broker.AuthNone {
+			refuses := listener.MeshIdentity || (p.membership.Answer != mesh.No || p.isAmbient()) && p.mtlsOf(listener.Port) == "strict"
 			all = append(all, exposedListener{listener.Name, way, refuses, at})
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -46,11 +47,10 @@ func (p *process) voters() int {
 	if listed := p.listedVoters(); len(listed) > 0 {
 		return len(listed)
 	}
-	setting, _ := p.Property(votersProperty)
-	if !p.Controller || !setting.Known || strings.TrimSpace(setting.Value) == "" {
+	if !p.Controller || p.brokerConfig().Value(broker.VotersProperty).Unknown {
 		return 0
 	}
-	return strings.Count(setting.Value, "@")
+	return len(p.brokerConfig().Voters())
 }
 
 // listedVoters returns the voters listed in a Confluent KRaftController. Some of them may run in
@@ -73,7 +73,7 @@ func (p *process) votersPlace() facts.Place {
 	if p.Role == catalogue.ZooKeeper {
 		return p.settingPlace(serversProperty)
 	}
-	return p.settingPlace(votersProperty)
+	return p.settingPlace(broker.VotersProperty)
 }
 
 // replicas returns spec.replicas, or 0 if it is unset.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -56,18 +57,11 @@ func (p *pod) endpoints() []endpoint {
 // ports.
 func (p *process) kafkaEndpoints() []endpoint {
 	var all []endpoint
-	controllers, listeners := p.ControllerListeners(), p.listeners()
-	protocols, known := p.Protocols(listeners)
-	if _, set := p.Property(protocolMapProperty); !set {
-		known = known && p.Complete()
-	}
-	for _, listener := range listeners {
-		protocol := protocols.Of(listener.Name)
-		secured := known && p.terminatesTLS(listener.Name, protocol)
+	for _, listener := range p.listeners() {
+		secured := listener.Certain && listener.TerminatesTLS()
 		all = append(all, endpoint{
-			process: p, port: listener.Port, serves: servesKafka, listener: listener.Name,
-			quorum: slices.Contains(controllers, listener.Name), certain: known && protocol != "",
-			tls: secured, mutual: secured && (protocol == "SASL_SSL" || p.requiresCertificate(listener.Name) != mesh.No),
+			process: p, port: listener.Port, serves: servesKafka, listener: listener.Name, quorum: listener.Controller, certain: listener.Certain,
+			tls: secured, mutual: secured && (listener.UsesSASL() || listener.Certificate != mesh.No),
 		})
 	}
 	if all != nil {
@@ -79,26 +73,8 @@ func (p *process) kafkaEndpoints() []endpoint {
 	return all
 }
 
-// listeners returns the parsed listeners property. The result is cached.
-func (p *process) listeners() []workload.Listener {
-	if !p.cache.hasListeners {
-		setting, _ := p.Property(listenersProperty)
-		p.cache.listeners, p.cache.hasListeners = workload.ReadListeners(setting.Written()), true
-	}
-	return p.cache.listeners
-}
-
-// terminatesTLS reports whether the broker terminates TLS on a listener. A mesh identity listener
-// also has the protocol SSL, but receives plaintext from the sidecar.
-func (p *process) terminatesTLS(listener, protocol string) bool {
-	return workload.IsTLS(protocol) && !p.expectsHeader(listener)
-}
-
-// listenerProperty returns the value of a property that can be overridden per listener.
-func (p *process) listenerProperty(listener, name string) string {
-	setting, _ := p.ForListener(listener, name)
-	return setting.Value
-}
+// listeners returns the entries of the property listeners, which Connect and Schema Registry have too.
+func (p *process) listeners() []broker.Listener { return p.brokerConfig().Listeners() }
 
 func (p *process) zooKeeperEndpoints() []endpoint {
 	port := func(property, name string) int {

@@ -8,6 +8,8 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -46,6 +48,8 @@ type fleet struct {
 	servers func() []*process
 	// deployed returns the Kafka processes in Deployments.
 	deployed func() []*process
+	// selected reports whether a Service selects a known StatefulSet or Deployment.
+	selected func(service surroundings.Object) bool
 	// grants returns the ACLs that Jobs create.
 	grants func() []Grant
 	// node locates a process in its Kafka cluster.
@@ -90,8 +94,16 @@ func fleetOf(ctx context.Context, namespace string, state surroundings.Surroundi
 	return fleet{
 		servers:  func() []*process { return serversIn(ctx, surroundings.StatefulSet, namespace, state) },
 		deployed: func() []*process { return serversIn(ctx, surroundings.Deployment, namespace, state) },
-		grants:   func() []Grant { return Grants(ctx, namespace, state) },
-		node:     func(p *process) *topology.Node { return topology.NodeOf(ctx, p.Workload, state) },
+		selected: func(service surroundings.Object) bool {
+			return slices.ContainsFunc([]surroundings.Kind{surroundings.StatefulSet, surroundings.Deployment}, func(kind surroundings.Kind) bool {
+				all, _ := state.Objects(ctx, kind, namespace)
+				return slices.ContainsFunc(all, func(object surroundings.Object) bool {
+					return surroundings.Serves(service, object.Root.At("spec", "template", "metadata", "labels"))
+				})
+			})
+		},
+		grants: func() []Grant { return Grants(ctx, namespace, state) },
+		node:   func(p *process) *topology.Node { return topology.NodeOf(ctx, p.Workload, state) },
 	}
 }
 
@@ -116,11 +128,18 @@ func serversIn(ctx context.Context, kind surroundings.Kind, namespace string, st
 func Grants(ctx context.Context, namespace string, state surroundings.Surroundings) (all []Grant) {
 	jobs, _ := state.Objects(ctx, surroundings.Job, namespace)
 	for _, object := range jobs {
-		for _, command := range workload.Commands(object.Root, catalogue.ACLTools...) {
-			options := script.ReadOptions(command.Words[1:])
-			bootstrap := options.First("--bootstrap-server").Or("")
-			for _, principal := range slices.Concat(options.All("--allow-principal"), options.All("--deny-principal")) {
-				all = append(all, Grant{facts.HomeOf(object, namespace), bootstrap, principal})
+		in := facts.HomeOf(object, namespace)
+		_, entries := aclsource.Entries(ctx, in, state)
+		seen := map[script.Option]bool{}
+		for i := range entries {
+			entry := &entries[i]
+			principal := script.Option{Name: "--allow-principal", Word: script.Word{Text: entry.Principal, Known: !strings.ContainsAny(entry.Principal, "$`"), Place: entry.At.Principal}}
+			if entry.Deny {
+				principal.Name = "--deny-principal"
+			}
+			if !seen[principal] {
+				seen[principal] = true
+				all = append(all, Grant{Home: in, Bootstrap: entry.Bootstrap, Principal: principal})
 			}
 		}
 	}
@@ -159,7 +178,7 @@ func (p *process) disagreements() (all []disagreement) {
 func (p *process) differsFrom(controller *process) (properties []string) {
 	for _, each := range []struct{ property, mine, theirs string }{
 		{identity.AuthorizerProperty, p.authorizerText(), controller.authorizerText()},
-		{principalBuilderProperty, p.textOf(principalBuilderProperty), controller.textOf(principalBuilderProperty)},
+		{broker.PrincipalBuilderProperty, p.textOf(broker.PrincipalBuilderProperty), controller.textOf(broker.PrincipalBuilderProperty)},
 	} {
 		if each.mine != each.theirs && each.mine != string(mesh.Unknown) && each.theirs != string(mesh.Unknown) {
 			properties = append(properties, each.property)
@@ -167,13 +186,13 @@ func (p *process) differsFrom(controller *process) (properties []string) {
 	}
 	mine, theirs := p.allowEveryone(), controller.allowEveryone()
 	if mine != theirs && mine != string(mesh.Unknown) && theirs != string(mesh.Unknown) {
-		properties = append(properties, allowEveryoneProperty)
+		properties = append(properties, broker.AllowEveryoneProperty)
 	}
-	if controller.textOf(superUsersProperty) != string(mesh.Unknown) &&
+	if controller.textOf(broker.SuperUsersProperty) != string(mesh.Unknown) &&
 		p.superUserWith(func(user string) bool {
 			return controller.superUserWith(func(other string) bool { return other == user }) == ""
 		}) != "" {
-		properties = append(properties, superUsersProperty)
+		properties = append(properties, broker.SuperUsersProperty)
 	}
 	return properties
 }

@@ -1,12 +1,13 @@
 package pods
 
 import (
-	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -65,41 +66,25 @@ var identityFacts = []facts.Row{
 		(*process).simpleACLAuthorizerGone, (*process).imagePlace),
 }
 
-// Properties for authorization and the metadata mode.
-const (
-	superUsersProperty    = "super.users"
-	allowEveryoneProperty = "allow.everyone.if.no.acl.found"
-	zooKeeperProperty     = "zookeeper.connect"
-	rolesProperty         = "process.roles"
-)
-
-// countedAuthorizers maps the plugin's authorizers to the Kafka authorizers that they delegate to.
-var countedAuthorizers = map[string]string{
-	identity.CountingAuthorizer:    identity.StandardAuthorizer,
-	identity.CountingACLAuthorizer: identity.ACLAuthorizer,
-}
-
 func (p *process) authorizer() any { return p.authorizerText() }
 
-func (p *process) authorizerText() string {
-	class := p.textOf(identity.AuthorizerProperty)
-	return cmp.Or(countedAuthorizers[class], class)
-}
+func (p *process) authorizerText() string { return factText(p.brokerConfig().Authorizer()) }
 
-// textOf returns a property's trimmed value, "unknown" if it cannot be determined, or "" if it is
-// known to be unset.
-func (p *process) textOf(property string) string {
-	setting, ok := p.Property(property)
-	if ok && !setting.Known || !ok && !p.Complete() {
+// textOf returns a property as a fact.
+func (p *process) textOf(property string) string { return factText(p.brokerConfig().Value(property)) }
+
+// factText returns "unknown" for a value that cannot be determined, and "" for one that is unset.
+func factText(value broker.Value) string {
+	if value.Unknown {
 		return string(mesh.Unknown)
 	}
-	return strings.TrimSpace(setting.Value)
+	return value.Text
 }
 
 func (p *process) authorizerPlace() facts.Place { return p.settingPlace(identity.AuthorizerProperty) }
 
 func (p *process) superUsersSeen() any {
-	switch text := p.textOf(superUsersProperty); text {
+	switch text := p.textOf(broker.SuperUsersProperty); text {
 	case "":
 		return "absent"
 	case string(mesh.Unknown):
@@ -114,20 +99,13 @@ func (p *process) superUserWith(fits func(user string) bool) string {
 	return first(p.superUsersWith(fits))
 }
 
-// superUsersWith returns the matching entries of super.users. Like Kafka, it splits on semicolons,
-// because a DN contains commas, and skips empty entries.
-func (p *process) superUsersWith(fits func(user string) bool) (users []string) {
-	setting, _ := p.Property(superUsersProperty)
-	for user := range strings.SplitSeq(setting.Value, ";") {
-		if user = strings.TrimSpace(user); user != "" && fits(user) {
-			users = append(users, user)
-		}
-	}
-	return users
+// superUsersWith returns the matching entries of super.users.
+func (p *process) superUsersWith(fits func(user string) bool) []string {
+	return slices.DeleteFunc(p.brokerConfig().SuperUsers(), func(user string) bool { return !fits(user) })
 }
 
 func (p *process) superUsersAnonymous() any {
-	return p.superUserWith(func(user string) bool { return user == "User:ANONYMOUS" }) != ""
+	return p.brokerConfig().IsSuperUser(broker.Anonymous) == mesh.Yes
 }
 
 func (p *process) superUserMalformed() any { return p.superUserWith(lacksType) }
@@ -159,20 +137,13 @@ func (p *process) superUserSpiffe() any { return p.superUserWith(isSPIFFE) }
 
 func isSPIFFE(user string) bool { return strings.HasPrefix(user, "User:spiffe://") }
 
-func (p *process) superUsersPlace() facts.Place { return p.settingPlace(superUsersProperty) }
+func (p *process) superUsersPlace() facts.Place { return p.settingPlace(broker.SuperUsersProperty) }
 
-func (p *process) allowEveryone() any {
-	switch text := p.textOf(allowEveryoneProperty); {
-	case text == string(mesh.Unknown):
-		return text
-	case strings.EqualFold(text, "true"):
-		return string(mesh.Yes)
-	default:
-		return string(mesh.No)
-	}
+func (p *process) allowEveryone() any { return string(p.brokerConfig().AllowsEveryone()) }
+
+func (p *process) allowEveryonePlace() facts.Place {
+	return p.settingPlace(broker.AllowEveryoneProperty)
 }
-
-func (p *process) allowEveryonePlace() facts.Place { return p.settingPlace(allowEveryoneProperty) }
 
 // coordination returns "zookeeper" only if zookeeper.connect may be set and process.roles is known
 // to be unset.
@@ -182,7 +153,7 @@ func (p *process) coordination() any {
 		return ""
 	case p.KRaft:
 		return "kraft"
-	case p.textOf(zooKeeperProperty) != "" && p.textOf(rolesProperty) == "":
+	case p.textOf(broker.ZooKeeperProperty) != "" && p.textOf(broker.RolesProperty) == "":
 		return "zookeeper"
 	default:
 		return string(mesh.Unknown)
@@ -191,9 +162,9 @@ func (p *process) coordination() any {
 
 func (p *process) coordinationPlace() facts.Place {
 	if p.KRaft {
-		return p.settingPlace(rolesProperty)
+		return p.settingPlace(broker.RolesProperty)
 	}
-	return p.settingPlace(zooKeeperProperty)
+	return p.settingPlace(broker.ZooKeeperProperty)
 }
 
 func (p *process) kafkaVersion() any {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -52,45 +53,16 @@ var listenerFacts = []facts.Row{
 		(*process).openListenerRefuses, (*process).openListenerPlace),
 }
 
-// Properties for listeners and authentication.
-const (
-	protocolMapProperty      = "listener.security.protocol.map"
-	principalBuilderProperty = "principal.builder.class"
-	mappingRulesProperty     = "ssl.principal.mapping.rules"
-	keyStoreProperty         = "ssl.keystore.location"
-	clientAuthProperty       = "ssl.client.auth"
-)
+const keyStoreProperty = "ssl.keystore.location"
 
-// listenerConfig holds the listeners of a broker or controller and their security protocols.
-type listenerConfig struct {
-	// known is false if the listeners or any of their protocols are unknown.
-	known     bool
-	listeners []workload.Listener
-	protocols workload.Protocols
-}
+const mappingRulesProperty = "ssl.principal.mapping.rules"
 
-func (p *process) listenerConfig() *listenerConfig {
-	if p.cache.listenerConfig != nil {
-		return p.cache.listenerConfig
+// knownListeners returns the listeners of a broker or controller, or nil unless all of them are known.
+func (p *process) knownListeners() []broker.Listener {
+	if !p.Role.ServesKafka() || !p.brokerConfig().ListenersKnown() {
+		return nil
 	}
-	read := &listenerConfig{}
-	p.cache.listenerConfig = read
-	if !p.Role.ServesKafka() {
-		return read
-	}
-	setting, set := p.Property(listenersProperty)
-	if !set || !setting.Known {
-		return read
-	}
-	read.listeners = workload.ReadListeners(setting.Value)
-	if _, set := p.Property(protocolMapProperty); !set && !p.Complete() {
-		return read
-	}
-	read.protocols, read.known = p.Protocols(read.listeners)
-	for _, listener := range read.listeners {
-		read.known = read.known && read.protocols.Of(listener.Name) != ""
-	}
-	return read
+	return p.brokerConfig().Listeners()
 }
 
 // mayBeBanzaiFork reports whether the image may be Banzai Cloud's Kafka fork, whose plaintext
@@ -98,30 +70,7 @@ func (p *process) listenerConfig() *listenerConfig {
 func (p *process) mayBeBanzaiFork() bool { return p.Distribution.Name == "koperator-kafka" && !p.KRaft }
 
 func (p *process) protocolsPlace() facts.Place {
-	return p.settingPlace(protocolMapProperty, listenersProperty)
-}
-
-// textFor is like textOf for a property that can be overridden per listener.
-func (p *process) textFor(listener, property string) string {
-	if p.setsForListeners() {
-		if own := p.textOf(workload.ListenerProperty(listener, property)); own != "" {
-			return own
-		}
-	}
-	return p.textOf(property)
-}
-
-// builderOf returns a listener's principal builder class, or "" for Kafka's built-in one.
-func (p *process) builderOf(listener string) string {
-	return customBuilder(p.textFor(listener, principalBuilderProperty))
-}
-
-// customBuilder returns class, or "" if it is Kafka's built-in builder.
-func customBuilder(class string) string {
-	if strings.HasPrefix(class, "org.apache.kafka.common.security.authenticator.") {
-		return ""
-	}
-	return class
+	return p.settingPlace(broker.ProtocolMapProperty, broker.ListenersProperty)
 }
 
 // setsForListeners reports whether the config may contain per-listener properties.
@@ -133,11 +82,11 @@ func (p *process) setsForListeners() bool {
 }
 
 // ownListeners returns the listeners that may have per-listener properties.
-func (p *process) ownListeners() []workload.Listener {
-	if !p.setsForListeners() {
+func (p *process) ownListeners() []broker.Listener {
+	if !p.Role.ServesKafka() || !p.setsForListeners() {
 		return nil
 	}
-	return p.listenerConfig().listeners
+	return p.listeners()
 }
 
 func (p *process) mappingRules() any {

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -51,7 +52,7 @@ func (p *process) unreachableMembers() (all []unreachable) {
 	members, _ := p.members()
 	for _, member := range members {
 		if why := p.cannotReach(member, len(members)); why != "" {
-			all = append(all, unreachable{member.String(), why, p.settingPlace(serversProperty, votersProperty, bootstrapProperty)})
+			all = append(all, unreachable{member.String(), why, p.settingPlace(serversProperty, broker.VotersProperty, broker.BootstrapProperty)})
 		}
 	}
 	if advertised := p.advertisedController(len(members)); advertised != "" {
@@ -174,7 +175,7 @@ func (p *process) inOwnNamespace(labels []string) bool {
 // controllersListen reports whether a controller may listen on the member's port. All controllers
 // are assumed to share this process's template.
 func (p *process) controllersListen(member server) bool {
-	setting, set := p.Property(listenersProperty)
+	setting, set := p.Property(broker.ListenersProperty)
 	names := p.ControllerListeners()
 	if !set || !setting.Known || len(member.ports) == 0 {
 		return true
@@ -214,9 +215,8 @@ func (p *process) advertisedController(members int) string {
 	if !p.Controller || !p.spansPods(members) {
 		return ""
 	}
-	setting, _ := p.Property("advertised.listeners")
 	names := p.ControllerListeners()
-	for _, listener := range workload.ReadListeners(setting.Value) {
+	for _, listener := range p.brokerConfig().Advertised() {
 		if slices.Contains(names, listener.Name) && workload.IsLoopback(listener.Host) {
 			return fmt.Sprintf("%s://%s:%d", listener.Name, listener.Host, listener.Port)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/findings/about"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -131,8 +132,8 @@ func (p *process) laxPorts() (all []about.Item) {
 
 // anonymousListeners returns the listeners that do not authenticate their clients.
 func (p *process) anonymousListeners() (all []about.Item) {
-	for _, listener := range p.listenerConfig().listeners {
-		if !p.expectsHeader(listener.Name) && p.listenerAuth(listener.Name) == "nothing" {
+	for _, listener := range p.knownListeners() {
+		if !listener.MeshIdentity && p.authOf(&listener) == broker.AuthNone {
 			all = append(all, about.Item{"listener": listener.Name})
 		}
 	}

@@ -2,16 +2,15 @@ package pods
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 // pluginFacts describe the plugin's client metrics and limits.
@@ -75,12 +74,11 @@ func (p *process) awaitsPlugin() bool {
 		return true
 	}
 	annotations := p.Pod.At("metadata", "annotations")
-	if request := annotations.Get("sluice.dev/principal-builder"); request != nil {
-		return request.Text() == "enforce"
+	if request := broker.ReadIdentityRequest(annotations, p.namespace, ""); request.Mode != "" {
+		return request.Enforced()
 	}
 	// An operator's node that only counts or limits clients gets the jar without a request.
-	return p.Owner != nil && annotations.Get("sluice.dev/mode") == nil &&
-		!slices.ContainsFunc(p.listeners(), func(listener workload.Listener) bool { return p.expectsHeader(listener.Name) })
+	return p.Owner != nil && annotations.Get("sluice.dev/mode") == nil && !p.brokerConfig().HasMeshIdentity()
 }
 
 func (p *process) pluginTested() any {

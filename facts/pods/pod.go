@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
 	"github.com/sluice-dev/sluice/internal/rules/readiness"
@@ -71,18 +73,25 @@ type process struct {
 
 // processCache holds lazily computed values that several facts share.
 type processCache struct {
-	listenerConfig *listenerConfig
-	options        []workload.Option
-	hasOptions     bool
-	builder        *foundBuilder
-	replication    *replication
-	probe          *readiness.Plan
+	config      *broker.Config
+	options     []workload.Option
+	hasOptions  bool
+	builder     *foundBuilder
+	replication *replication
+	probe       *readiness.Plan
 	// perListener is whether the config may contain per-listener properties.
 	perListener, hasPerListener bool
-	// listeners and servers are parsed from the config.
-	listeners                []workload.Listener
-	servers                  []server
-	hasListeners, hasServers bool
+	// servers are parsed from the config.
+	servers    []server
+	hasServers bool
+}
+
+// brokerConfig returns the process's config. For ZooKeeper and clients, only its properties are meaningful.
+func (p *process) brokerConfig() *broker.Config {
+	if p.cache.config == nil {
+		p.cache.config = broker.Of(p.Process)
+	}
+	return p.cache.config
 }
 
 func (p *process) Named() facts.Subject { return facts.Subject(p.Role) }
@@ -115,10 +124,16 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 	if w.Sidecar.Container == nil {
 		p.config.Inherit(mesh.ProxyDefaults(whole)) // an injected sidecar already reflects the defaults
 	}
-	p.keepsIdleTunnels = func() bool { return proxyconfig.KeepsIdleTunnels(ctx, w.Sidecar, w.Object.Namespace, state) == mesh.Yes }
+	p.keepsIdleTunnels = func() bool {
+		return proxyconfig.KeepsIdleTunnels(ctx, w.Sidecar, w.Object.Namespace, state) == mesh.Yes
+	}
 	p.policies = policiesOf(ctx, w, state)
 	p.resolve = func(host string) (mesh.Host, surroundings.Knowledge) {
-		return mesh.ResolveHost(ctx, state, host, w.Object.Namespace)
+		resolution := topology.Resolve(ctx, state, topology.Origin{Namespace: w.Object.Namespace, Pod: w.Pod}, host)
+		if len(resolution.Services) > 0 && len(resolution.Missing) == 0 {
+			return resolution.Services[len(resolution.Services)-1], surroundings.Found
+		}
+		return mesh.ResolveHost(ctx, state, host, w.Object.Namespace) // tells an absent Service from an unknown one
 	}
 	p.brokers = func(name string) []*process {
 		host, _ := p.resolve(name)

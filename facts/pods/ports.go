@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -198,7 +199,7 @@ func (p *process) tlsInsidePlace() facts.Place {
 	if p.Role == catalogue.ZooKeeper {
 		return p.settingPlace("secureClientPort", "sslQuorum")
 	}
-	return p.settingPlace(protocolMapProperty, listenersProperty)
+	return p.settingPlace(broker.ProtocolMapProperty, broker.ListenersProperty)
 }
 
 // reservedPorts are the ports that Istio's proxy and agent use in a pod with a sidecar:
@@ -235,7 +236,7 @@ func (p *process) reservedInUse() (all []placedPort) {
 	}
 	for _, end := range p.ownEndpoints() {
 		if slices.Contains(taken, end.port) {
-			all = append(all, placedPort{end.port, p.settingPlace(listenersProperty, "clientPort")})
+			all = append(all, placedPort{end.port, p.settingPlace(broker.ListenersProperty, "clientPort")})
 		}
 	}
 	return all

@@ -1,12 +1,14 @@
 package pods
 
 import (
+	"net"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -39,7 +41,6 @@ var quorumFacts = []facts.Row{
 const (
 	listenOnAllProperty = "quorumListenOnAllIPs"
 	standaloneProperty  = "standaloneEnabled"
-	listenersProperty   = "listeners"
 	// serversProperty is a catalogue pseudo-property that combines all server.N entries.
 	serversProperty = "servers"
 )
@@ -72,7 +73,7 @@ func (p *process) zooKeeperListensOnAll() string {
 }
 
 func (p *process) controllerListensOnAll() string {
-	setting, set := p.Property(listenersProperty)
+	setting, set := p.Property(broker.ListenersProperty)
 	names := p.ControllerListeners()
 	if !set || !setting.Known || !workload.NamesListeners(setting.Value, names) {
 		return "unknown"
@@ -87,7 +88,7 @@ func (p *process) quorumListensOnAllPlace() facts.Place {
 	if p.Role == catalogue.ZooKeeper {
 		return p.settingPlace(listenOnAllProperty)
 	}
-	return p.settingPlace(listenersProperty)
+	return p.settingPlace(broker.ListenersProperty)
 }
 
 func (p *process) quorumSize() any {
@@ -181,27 +182,16 @@ func readServers(list string) (all []server) {
 	return all
 }
 
-// Properties that list the KRaft voters (id@host:port) and bootstrap servers.
-const (
-	votersProperty    = "controller.quorum.voters"
-	bootstrapProperty = "controller.quorum.bootstrap.servers"
-)
-
 // members returns the quorum members in the process's config. known is false if there are none or
 // they are unknown.
 func (p *process) members() (all []server, known bool) {
 	if p.Role == catalogue.ZooKeeper {
 		return p.servers(), len(p.servers()) > 0
 	}
-	for _, property := range []string{votersProperty, bootstrapProperty} {
-		setting, _ := p.Property(property)
-		for entry := range strings.SplitSeq(setting.Value, ",") {
-			if _, address, found := strings.Cut(entry, "@"); found {
-				entry = address
-			}
-			if host, port, ok := cutHost(strings.TrimSpace(entry)); ok {
-				all = append(all, server{host, readPorts(port), property == bootstrapProperty})
-			}
+	for _, member := range p.brokerConfig().Controllers() {
+		if member.Port != 0 {
+			host, _, _ := cutHost(net.JoinHostPort(member.Host, ""))
+			all = append(all, server{host: host, ports: []int{member.Port}, bootstrap: member.Property == broker.BootstrapProperty})
 		}
 	}
 	return all, len(all) > 0

@@ -7,7 +7,9 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // replicationFacts describe a broker's replication settings. They only cover the worst problem, so
@@ -136,11 +138,11 @@ func (p *process) replicationProblem(copies, needs int, known bool, brokers int)
 	}
 }
 
-// hasAllBrokers reports whether the workload runs its own controllers and no other known
+// hasAllBrokers reports whether the manifests hold the workload's quorum, and no other known
 // workload may have brokers of its cluster. It is false under an operator, which may run more brokers
 // elsewhere.
 func (p *process) hasAllBrokers() bool {
-	if !p.Controller || p.Distribution.Owner != nil || p.described != nil {
+	if p.Distribution.Owner != nil || p.described != nil || !p.Controller && !p.hasQuorumInManifests() {
 		return false
 	}
 	for _, sameCluster := range p.otherBrokers {
@@ -149,6 +151,15 @@ func (p *process) hasAllBrokers() bool {
 		}
 	}
 	return true
+}
+
+// hasQuorumInManifests reports whether a known workload runs a ZooKeeper server or controller of this
+// broker. In a cluster, other workloads are not listed, so this is only true for files.
+func (p *process) hasQuorumInManifests() bool {
+	return p.Pod != p.Root && slices.ContainsFunc(p.brokerConfig().Quorum(), func(member broker.Member) bool {
+		host, known := p.resolve(member.Host)
+		return known == surroundings.Found && host.Namespace == p.Object.Namespace && p.fleet.selected(host.Service)
+	})
 }
 
 // countOf returns a property's value as a positive integer, or fallback if it is unset. known is
@@ -179,6 +190,9 @@ func (p *process) copiesNewTopics() any { return p.replication().property == def
 
 func (p *process) copiesToKeep() any {
 	found := p.replication()
+	if found.problem == "unplaceable" && !p.Controller {
+		return 0 // such brokers often have a file each, and the others may not be among the inputs
+	}
 	if most := min(p.brokerCount(), recommendedReplicas); found.problem == "unplaceable" || found.problem != "" && most > found.inSync {
 		return most
 	}

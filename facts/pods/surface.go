@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -158,11 +158,8 @@ func (p *pod) surfacePort(end *endpoint) Port {
 		}
 	}
 	port.Advertised, port.AdvertisedAt = end.process.advertisedAs(end.listener)
-	port.Missed = slices.ContainsFunc(end.process.listeners(), func(listener workload.Listener) bool {
-		return listener.Name == end.listener && end.listener != "" && end.process.unreachableBinding(listener) != ""
-	})
 	if end.listener != "" {
-		end.process.describeListener(&port, end)
+		end.process.describeListener(&port, end.process.brokerConfig().Listener(end.listener))
 	}
 	port.Bypass, _ = p.intercepted(end.port)
 	port.Outside, _ = p.exposure(end.port)
@@ -170,23 +167,14 @@ func (p *pod) surfacePort(end *endpoint) Port {
 }
 
 // describeListener sets what a Kafka listener requires of its clients.
-func (p *process) describeListener(port *Port, end *endpoint) {
+func (p *process) describeListener(port *Port, listener *broker.Listener) {
 	nodes := p.NodeListeners()
-	port.MeshIdentity, port.ClientsOnly = p.expectsHeader(end.listener), nodes != nil && !slices.Contains(nodes, end.listener)
-	port.Loopback = slices.ContainsFunc(p.listeners(), func(listener workload.Listener) bool {
-		return listener.Name == end.listener && workload.IsLoopback(listener.Host)
-	})
-	if !end.certain {
-		return
-	}
-	protocol := p.listenerConfig().protocols.Of(end.listener)
-	port.SASL, port.Certificate = mesh.AnswerOf(strings.HasPrefix(protocol, "SASL_")), mesh.No
-	if protocol == "SSL" && end.tls {
-		port.Certificate = p.requiresCertificate(end.listener)
-	}
-	if mechanisms := p.textFor(end.listener, "sasl.enabled.mechanisms"); mechanisms != string(mesh.Unknown) {
-		port.Mechanisms = strings.ToUpper(strings.ReplaceAll(mechanisms, " ", ""))
-	}
+	port.ClientsOnly = nodes != nil && !slices.Contains(nodes, listener.Name)
+	port.MeshIdentity = listener.MeshIdentity
+	port.Loopback = workload.IsLoopback(listener.Host)
+	port.Missed = p.unreachableBinding(listener.Listener) != ""
+	port.SASL, port.Certificate = listener.Requires()
+	port.Mechanisms = listener.Mechanisms
 }
 
 // isNodeOnly reports whether only cluster nodes use a listener, because mesh clients have another
@@ -194,7 +182,7 @@ func (p *process) describeListener(port *Port, end *endpoint) {
 func (p *process) isNodeOnly(listener string) bool {
 	nodes := p.NodeListeners()
 	return slices.Contains(nodes, listener) &&
-		slices.ContainsFunc(p.listeners(), func(other workload.Listener) bool {
+		slices.ContainsFunc(p.listeners(), func(other broker.Listener) bool {
 			return !slices.Contains(nodes, other.Name) && !p.isExternalListener(other.Name)
 		})
 }

@@ -134,12 +134,11 @@ func (p *process) brokenCipherPlace() facts.Place {
 func (p *process) clearPasswordListener() any { return first(p.clearPasswordListeners()) }
 
 func (p *process) clearPasswordListeners() (names []string) {
-	read := p.listenerConfig()
-	if !read.known || p.membership.Ambient == mesh.Yes {
+	if p.membership.Ambient == mesh.Yes {
 		return nil
 	}
-	for _, listener := range read.listeners {
-		if read.protocols.Of(listener.Name) == "SASL_PLAINTEXT" && slices.Contains(listOf(p.listenerProperty(listener.Name, "sasl.enabled.mechanisms")), "PLAIN") {
+	for _, listener := range p.knownListeners() {
+		if listener.Protocol == "SASL_PLAINTEXT" && slices.Contains(listOf(listener.Mechanisms), "PLAIN") {
 			names = append(names, listener.Name)
 		}
 	}

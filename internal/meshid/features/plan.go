@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/settings"
@@ -80,7 +81,7 @@ func (b *Broker) Plans(asked *settings.Identity) (plans []Plan) {
 
 func (b *Broker) planOldProducers(accounts []string) Plan {
 	plan, own := Plan{Feature: OldProducers}, b.OldProducers
-	listed := own.Accounts()
+	listed := own.List()
 	missing := slices.DeleteFunc(slices.Clone(accounts), func(account string) bool { return slices.Contains(listed, account) })
 	extra := slices.DeleteFunc(listed, func(account string) bool { return slices.Contains(accounts, account) })
 	switch value := strings.Join(accounts, ","); {
@@ -137,7 +138,7 @@ func (p *Plan) skip(near script.Place, format string, arguments ...any) Plan {
 	return *p
 }
 
-func (p *Plan) unread(property string, value Value, needed string) Plan {
+func (p *Plan) unread(property string, value broker.Value, needed string) Plan {
 	return p.skip(value.Place, "%s was not applied: the value of %s is unknown; make sure that every broker has %s", p.Setting, property, needed)
 }
 

@@ -96,5 +96,5 @@ func (n *node) clientPorts() []int {
 		return nil
 	}
 	controllers := n.process.ControllerListeners()
-	return slices.DeleteFunc(slices.Clone(n.ports), func(port int) bool { return slices.Contains(controllers, ListenerOn(n.process, port).Name) })
+	return slices.DeleteFunc(slices.Clone(n.ports), func(port int) bool { return slices.Contains(controllers, n.config().ListenerOn(port).Name) })
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -36,40 +37,6 @@ func labelledPorts(labels *document.Node) (ports []int) {
 	return ports
 }
 
-// listenersOf returns the listeners of a process, or none if they are not visible.
-func listenersOf(process *workload.Process) []workload.Listener {
-	if process == nil {
-		return nil
-	}
-	setting, _ := process.Property("listeners")
-	return workload.ReadListeners(setting.Written())
-}
-
-// ListenerOn returns the listener on a port. Its name is empty if the config does not show one.
-func ListenerOn(process *workload.Process, port int) workload.Listener {
-	for _, listener := range listenersOf(process) {
-		if listener.Port == port {
-			return listener
-		}
-	}
-	return workload.Listener{Port: port}
-}
-
-// Describe formats listeners for a message, as in "CLIENTS:9092, 9093".
-func Describe(listeners []workload.Listener) string {
-	names := make([]string, len(listeners))
-	for i, listener := range listeners {
-		names[i] = strings.TrimPrefix(listener.Name+":"+strconv.Itoa(listener.Port), ":")
-	}
-	return strings.Join(names, ", ")
-}
-
-// isPlaintext reports whether a listener is known to have the protocol PLAINTEXT.
-func isPlaintext(process *workload.Process, listener string) bool {
-	protocols, _ := process.Protocols(listenersOf(process))
-	return protocols.Of(listener) == "PLAINTEXT"
-}
-
 // isPluginClass reports whether one of the properties names a class of the broker plugin.
 func isPluginClass(process *workload.Process, properties ...string) bool {
 	return slices.ContainsFunc(properties, func(property string) bool {
@@ -78,7 +45,9 @@ func isPluginClass(process *workload.Process, properties ...string) bool {
 	})
 }
 
-// usesPlugin reports whether a listener authenticates clients with the broker plugin.
-func usesPlugin(process *workload.Process, listener string) bool {
-	return isPluginClass(process, workload.ListenerProperty(listener, identity.EngineFactoryProperty), identity.EngineFactoryProperty)
+func (n *node) config() *broker.Config {
+	if n.cachedConfig == nil {
+		n.cachedConfig = broker.Of(n.process)
+	}
+	return n.cachedConfig
 }

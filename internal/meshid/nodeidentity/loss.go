@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/verdict"
@@ -27,7 +28,7 @@ func (r *Report) addLoss(n *node, siblings []*workload.Workload) (found bool) {
 		if n.isRunning() {
 			verb = "has no"
 		}
-		what = fmt.Sprintf("the node %s mesh identity on %s, which pod %s has", verb, Describe(lost), sibling.Object.Name)
+		what = fmt.Sprintf("the node %s mesh identity on %s, which pod %s has", verb, broker.Describe(lost...), sibling.Object.Name)
 		// The namespace may be in phase plaintext.
 		uncertain = uncertain || !n.request.PhaseKnown
 	case n.request.Moved && n.process != nil && n.wantsIdentity() && len(n.ports) == 0 && !n.authenticatesItself():
@@ -37,8 +38,8 @@ func (r *Report) addLoss(n *node, siblings []*workload.Workload) (found bool) {
 	}
 	causes := n.explanation()
 	problem := objects.IdentityProblem{Kind: objects.IdentityLost, Impact: objects.ImpactPossible, Detail: what + ": " + describeCauses(causes), Remedy: remedy(causes[0].Reason)}
-	byPort := func(a, b workload.Listener) int { return a.Port - b.Port }
-	problem.Cause = strings.TrimSpace(fmt.Sprintf("%s %s", causes[0].Reason, Describe(slices.SortedFunc(slices.Values(lost), byPort))))
+	byPort := func(a, b broker.Listener) int { return a.Port - b.Port }
+	problem.Cause = strings.TrimSpace(fmt.Sprintf("%s %s", causes[0].Reason, broker.Describe(slices.SortedFunc(slices.Values(lost), byPort)...)))
 	switch {
 	case n.request.LossAllowed:
 		problem.Detail += "; " + mutators.AllowIdentityLossAnnotation + " admits it anyway"
@@ -54,19 +55,19 @@ func (r *Report) addLoss(n *node, siblings []*workload.Workload) (found bool) {
 
 // lostListeners returns the identity listeners of the first sibling that has more than the node.
 // Removing a listener altogether is no loss while the node keeps identity on another one.
-func (n *node) lostListeners(siblings []*workload.Workload) (lost []workload.Listener, sibling *workload.Workload) {
+func (n *node) lostListeners(siblings []*workload.Workload) (lost []broker.Listener, sibling *workload.Workload) {
 	// Koperator's controllers and brokers share an owner.
 	if n.process != nil && n.process.Owner != nil && !n.isBroker() {
 		return nil, nil
 	}
-	own := listenersOf(n.process)
+	own := n.config().Listeners()
 	for _, pod := range siblings {
 		for _, port := range Ports(pod.Pod) {
 			if slices.Contains(n.ports, port) || mesh.InboundBypass(pod.Pod, port) != nil {
 				continue
 			}
-			had := ListenerOn(KafkaProcess(pod), port)
-			kept := slices.ContainsFunc(own, func(listener workload.Listener) bool {
+			had := *broker.Of(KafkaProcess(pod)).ListenerOn(port)
+			kept := slices.ContainsFunc(own, func(listener broker.Listener) bool {
 				return (listener.Port == port || listener.Name == had.Name) && !slices.Contains(n.ports, listener.Port)
 			})
 			if kept || len(n.ports) == 0 || len(own) == 0 {

@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -19,6 +20,8 @@ import (
 
 // node is a Kafka pod or pod template, with the outcome of admission.
 type node struct {
+	// cachedConfig is set by config.
+	cachedConfig *broker.Config
 	*workload.Workload
 	// process is nil if the workload is not recognized as Kafka.
 	process  *workload.Process
@@ -57,10 +60,7 @@ func (c *Checker) resolve(ctx context.Context, n *node, siblings []*workload.Wor
 	if n.resolveSidecar(ctx, c.Around); n.noSidecar {
 		return
 	}
-	n.ports = slices.DeleteFunc(Ports(n.Pod), func(port int) bool {
-		name := ListenerOn(n.process, port).Name
-		return name != "" && isPlaintext(n.process, name)
-	})
+	n.ports = slices.DeleteFunc(Ports(n.Pod), func(port int) bool { return n.config().ListenerOn(port).IsPlaintext() })
 	if n.request.Enforced && n.process != nil && !n.exported() {
 		c.tryMutator(ctx, n, siblings)
 	}
@@ -95,7 +95,7 @@ func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.
 		assumed := *c.Settings
 		// A sibling that has identity with this proxy shows that the webhook accepts it.
 		assumed.Identity.AssumeProxy = assumed.Identity.AssumeProxy || len(siblings) > 0 && siblings[0].Sidecar.Container.Get("image").Text() == image
-		for _, listener := range listenersOf(n.process) {
+		for _, listener := range n.config().Listeners() {
 			assumed.Identity.Ports = append(assumed.Identity.Ports, listener.Port)
 		}
 		n.review.Settings = &assumed
@@ -155,13 +155,13 @@ func (n *node) namesPlugin() bool {
 	if n.process == nil {
 		return false
 	}
-	listeners := listenersOf(n.process)
+	listeners := n.config().Listeners()
 	if len(listeners) == 0 {
 		needed := n.Pod.At("metadata", "annotations", mutators.PlugInNeededAnnotation).Text() == "true"
 		return len(Ports(n.Pod)) > 0 || needed && n.wantsIdentity()
 	}
 	// The counting classes work without a sidecar, but principal-builder only adds the jar to a pod that has one.
-	return slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return usesPlugin(n.process, listener.Name) }) ||
+	return n.config().HasMeshIdentity() ||
 		n.request.Enforced && n.countsClients()
 }
 
@@ -185,10 +185,10 @@ func (n *node) migratesBack() bool {
 	if n.request.Plaintext || n.request.Moving || n.request.Moved || n.process == nil || n.process.Owner == nil {
 		return n.request.Plaintext
 	}
-	listeners := listenersOf(n.process)
+	listeners := n.config().Listeners()
 	authorizer, _ := n.process.Property(identity.AuthorizerProperty)
-	return len(listeners) > 0 && (authorizer.Written() == "" || slices.Contains(n.superUsers(), anonymous) || n.keepsTrustDomain()) &&
-		!slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return usesPlugin(n.process, listener.Name) })
+	return len(listeners) > 0 && (authorizer.Written() == "" || n.trustsAnonymous() || n.keepsTrustDomain()) &&
+		!n.config().HasMeshIdentity()
 }
 
 // keepsTrustDomain recognizes a rollback under Strimzi, which gets no anonymous super user. The trust
@@ -204,14 +204,12 @@ func (n *node) keepsTrustDomain() bool {
 // authenticatesItself reports whether every listener uses Kafka's own TLS or SASL, so that there is
 // none to give mesh identity to.
 func (n *node) authenticatesItself() bool {
-	listeners := listenersOf(n.process)
+	listeners := n.config().Listeners()
 	if len(listeners) == 0 {
 		return false
 	}
-	protocols, _ := n.process.Protocols(listeners)
-	return !slices.ContainsFunc(listeners, func(listener workload.Listener) bool {
-		protocol := protocols.Of(listener.Name)
-		return protocol == "" || protocol == "PLAINTEXT" || usesPlugin(n.process, listener.Name)
+	return !slices.ContainsFunc(listeners, func(listener broker.Listener) bool {
+		return listener.Protocol == "" || listener.IsPlaintext() || listener.MeshIdentity
 	})
 }
 

@@ -42,7 +42,7 @@ func (c *Checker) identityLabels(ctx context.Context, n *node) (labels []string)
 		}
 	}
 	if n.request.Enforced {
-		for _, listener := range listenersOf(n.process) {
+		for _, listener := range n.config().Listeners() {
 			ports = append(ports, listener.Port)
 		}
 	}

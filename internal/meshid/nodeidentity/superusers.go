@@ -9,16 +9,12 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
-)
-
-const (
-	superUsersProperty = "super.users"
-	anonymous          = "User:ANONYMOUS"
 )
 
 // checkSuperUsers finds nodes of one Kafka cluster that deny each other CLUSTER_ACTION.
@@ -90,7 +86,7 @@ func (c *Checker) otherStatefulSets(ctx context.Context, n *node, namespaces []s
 // denies reports whether server authenticates client by mesh identity and does not have it as a super user.
 func (c *Checker) denies(ctx context.Context, server, client *node) (principal string, denied bool) {
 	authorizer, _ := server.process.Property(identity.AuthorizerProperty)
-	users, set := server.process.Property(superUsersProperty)
+	users, set := server.process.Property(broker.SuperUsersProperty)
 	form, named := server.process.Property(identity.NameProperty)
 	if authorizer.Value == "" || set && !users.Known || named && !form.Known || !server.authenticatesPeer(client) {
 		return "", false
@@ -98,7 +94,7 @@ func (c *Checker) denies(ctx context.Context, server, client *node) (principal s
 	domain, known := mesh.TrustDomain(ctx, client.Sidecar, c.Around)
 	id := identity.ID{TrustDomain: domain, Namespace: client.Object.Namespace, Account: topology.ServiceAccount(client.Pod)}
 	principal = "User:" + id.Name(form.Value)
-	return principal, !slices.ContainsFunc(server.superUsers(), func(user string) bool {
+	return principal, !slices.ContainsFunc(server.config().SuperUsers(), func(user string) bool {
 		return user == principal || !known && strings.HasSuffix(user, "/ns/"+id.Namespace+"/sa/"+id.Account)
 	})
 }
@@ -106,7 +102,7 @@ func (c *Checker) denies(ctx context.Context, server, client *node) (principal s
 // denialImpact is not an outage for certain if an ACL, or the lack of any, may allow the principal.
 func (c *Checker) denialImpact(ctx context.Context, server *node, principal string) string {
 	granted := slices.ContainsFunc(pods.Grants(ctx, server.Object.Namespace, c.Around), func(grant pods.Grant) bool { return grant.Principal.Text == principal })
-	if granted || server.allowsEveryone() {
+	if granted || server.config().AllowsEveryone() == mesh.Yes {
 		return objects.ImpactPossible
 	}
 	return objects.ImpactOutage
@@ -119,33 +115,23 @@ func (n *node) authenticatesPeer(peer *node) bool {
 	if peer.isBroker() {
 		names = n.process.NodeListeners()
 	}
-	return slices.ContainsFunc(n.ports, func(port int) bool { return slices.Contains(names, ListenerOn(n.process, port).Name) })
+	return slices.ContainsFunc(n.ports, func(port int) bool { return slices.Contains(names, n.config().ListenerOn(port).Name) })
 }
 
 // deniesAnonymousPeers reports whether a listener between nodes is left in plaintext, where the
 // authorizer denies them.
 func (n *node) deniesAnonymousPeers() bool {
-	if n.process == nil || len(n.ports) == 0 || n.request.Moving || n.allowsEveryone() || slices.Contains(n.superUsers(), anonymous) {
+	if n.process == nil || len(n.ports) == 0 || n.request.Moving || n.config().AllowsEveryone() == mesh.Yes || n.trustsAnonymous() {
 		return false
 	}
 	authorizer, _ := n.process.Property(identity.AuthorizerProperty)
-	return authorizer.Value != "" && slices.ContainsFunc(listenersOf(n.process), func(listener workload.Listener) bool {
-		return slices.Contains(n.process.NodeListeners(), listener.Name) && !slices.Contains(n.ports, listener.Port) && isPlaintext(n.process, listener.Name)
+	return authorizer.Value != "" && slices.ContainsFunc(n.config().Listeners(), func(listener broker.Listener) bool {
+		return slices.Contains(n.process.NodeListeners(), listener.Name) && !slices.Contains(n.ports, listener.Port) && listener.IsPlaintext()
 	})
 }
 
-func (n *node) allowsEveryone() bool {
-	setting, _ := n.process.Property("allow.everyone.if.no.acl.found")
-	return strings.EqualFold(setting.Value, "true")
-}
-
-func (n *node) superUsers() (users []string) {
-	setting, _ := n.process.Property(superUsersProperty)
-	for user := range strings.SplitSeq(setting.Value, ";") {
-		users = append(users, strings.TrimSpace(user))
-	}
-	return users
-}
+// trustsAnonymous reports whether super.users is known to list User:ANONYMOUS.
+func (n *node) trustsAnonymous() bool { return n.config().IsSuperUser(broker.Anonymous) == mesh.Yes }
 
 func (n *node) ownerName() string {
 	owner := workload.OwnerOf(n.Root)

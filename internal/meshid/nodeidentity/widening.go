@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
@@ -31,7 +32,7 @@ func (c *Checker) Widening(ctx context.Context, w *workload.Workload) []facts.In
 		return nil // the step was taken earlier
 	}
 	c.resolve(ctx, n, siblings) // makes the review predict the sidecar
-	setting, _ := n.process.Property(superUsersProperty)
+	setting, _ := n.process.Property(broker.SuperUsersProperty)
 	at := script.At(n.process.Container)
 	if setting.Node != nil {
 		at = setting.Place
@@ -69,7 +70,7 @@ func Widens(running, next *workload.Workload) bool {
 		return false
 	}
 	n := node{process: KafkaProcess(next)}
-	return restrictsAnonymous(running) && slices.Contains(n.superUsers(), anonymous)
+	return restrictsAnonymous(running) && n.trustsAnonymous()
 }
 
 // restrictsAnonymous reports whether a running pod may limit what ANONYMOUS can do.
@@ -79,5 +80,5 @@ func restrictsAnonymous(pod *workload.Workload) bool {
 		return true
 	}
 	_, authorizes := n.process.Property(identity.AuthorizerProperty)
-	return (authorizes || n.process.Reading != workload.Read) && !slices.Contains(n.superUsers(), anonymous)
+	return (authorizes || n.process.Reading != workload.Read) && !n.trustsAnonymous()
 }

@@ -6,12 +6,14 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // UsesMeshIdentity reports whether an item of spec.kafka.listeners names the plugin's SSL engine.
 func UsesMeshIdentity(listener *document.Node) bool {
-	return listener.At("authentication", "listenerConfig", identity.EngineFactoryProperty).Text() == identity.PlugInPackage+"MeshIdentitySslEngineFactory"
+	return listener.At("authentication", "listenerConfig", identity.EngineFactoryProperty).Text() == broker.MeshEngineFactory
 }
 
 // AnonymousListeners returns the listeners of a Kafka resource on which a client can be User:ANONYMOUS.
@@ -24,23 +26,55 @@ func AnonymousListeners(kafka *document.Node) (open []*document.Node) {
 	return open
 }
 
+// oauthBuilder is the principal builder that Strimzi configures for the type oauth.
+const oauthBuilder = "io.strimzi.kafka.oauth.server.OAuthKafkaPrincipalBuilder"
+
+// ReadListener returns the Kafka listener that Strimzi generates for an item of spec.kafka.listeners. It
+// has the name that the resource gives it.
+func ReadListener(kafka, listener *document.Node) broker.Listener {
+	authentication := listener.Get("authentication")
+	security := SecurityOf(authentication)
+	port, _ := listener.Get("port").Int()
+	l := broker.Listener{
+		Listener:     workload.Listener{Name: listener.Get("name").Text(), Port: int(port)},
+		Certain:      security.SASL != "",
+		MeshIdentity: UsesMeshIdentity(listener),
+		Certificate:  cmp.Or(security.Certificate, mesh.Unknown),
+		Mechanisms:   security.Mechanisms,
+	}
+	tls := listener.Get("tls").IsTrue() || security.Certificate == mesh.Yes
+	if l.Certain {
+		l.Protocol = broker.ProtocolOf(tls, security.SASL == mesh.Yes)
+	}
+	switch config := authentication.Get("listenerConfig"); authentication.Get("type").Text() {
+	case "oauth":
+		l.Builder.Text = oauthBuilder
+	case "custom":
+		class := cmp.Or(config.Get(broker.PrincipalBuilderProperty), kafka.At("spec", "kafka", "config", broker.PrincipalBuilderProperty))
+		l.Builder = broker.CustomBuilder(broker.Value{Text: class.Text()})
+		switch {
+		case l.MeshIdentity:
+			l.Certificate = mesh.Yes
+		case !tls:
+			l.Certificate = mesh.No
+		case config.Get(identity.EngineFactoryProperty) == nil:
+			l.Certificate = broker.RequiresCertificate(broker.Value{Text: config.Get(broker.ClientAuthProperty).Text()})
+		}
+	}
+	l.Auth = broker.AuthOf(l.Protocol, l.Certificate)
+	return l
+}
+
 // Authenticates reports whether a listener of a Kafka resource authenticates every client. The type custom
 // does not by itself: without SASL, its listenerConfig decides, and a third-party class makes that unknown.
 func Authenticates(kafka, listener *document.Node) mesh.Answer {
-	const builder = "principal.builder.class"
-	authentication := listener.Get("authentication")
-	config := authentication.Get("listenerConfig")
-	hasBuilder := config.Get(builder) != nil || kafka.At("spec", "kafka", "config", builder) != nil
-	switch kind := authentication.Get("type").Text(); {
-	case kind != "custom" || authentication.Get("sasl").IsTrue():
-		return mesh.AnswerOf(kind != "")
-	case UsesMeshIdentity(listener) && hasBuilder:
-		return mesh.Yes
-	case UsesMeshIdentity(listener):
+	config := listener.At("authentication", "listenerConfig")
+	switch l := ReadListener(kafka, listener); {
+	case l.MeshIdentity && l.Builder.IsEmpty() && !l.UsesSASL():
 		return mesh.Unknown
-	case listener.Get("tls").IsTrue() && strings.EqualFold(config.Get("ssl.client.auth").Text(), "required"):
+	case l.UsesSASL(), l.Certificate == mesh.Yes, !l.Certain:
 		return mesh.Yes
-	case config.Get(builder) != nil, config.Get(identity.EngineFactoryProperty) != nil:
+	case config.Get(broker.PrincipalBuilderProperty) != nil, config.Get(identity.EngineFactoryProperty) != nil:
 		return mesh.Unknown
 	default:
 		return mesh.No

@@ -2,17 +2,14 @@ package topology
 
 import (
 	"context"
-	"net"
 	"net/netip"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
-
-// quorumProperties name a node's controllers or ZooKeeper servers. A migration to KRaft sets both.
-var quorumProperties = []string{"controller.quorum.voters", "controller.quorum.bootstrap.servers", "zookeeper.connect"}
 
 // maxMembers bounds the work of comparing two quorums.
 const maxMembers = 32
@@ -36,18 +33,10 @@ type target struct {
 }
 
 func (n *Node) readQuorum(ctx context.Context, process *workload.Process, from Origin, state surroundings.Surroundings) {
-	for _, property := range quorumProperties {
-		setting, _ := process.Property(property)
-		addresses, chroot, _ := strings.Cut(strings.TrimSpace(setting.Value), "/")
-		for address := range strings.SplitSeq(addresses, ",") {
-			host := strings.TrimSpace(address[strings.IndexByte(address, '@')+1:])
-			if name, _, err := net.SplitHostPort(host); err == nil {
-				host = name
-			}
-			n.quorumKnown = n.quorumKnown || host != ""
-			if host != "" && !workload.IsLoopback(host) && len(n.quorum) < maxMembers {
-				n.quorum = append(n.quorum, newMember(host, chroot, Resolve(ctx, state, from, host)))
-			}
+	for _, server := range broker.Of(process).Quorum() {
+		n.quorumKnown = n.quorumKnown || server.Host != ""
+		if server.Host != "" && !workload.IsLoopback(server.Host) && len(n.quorum) < maxMembers {
+			n.quorum = append(n.quorum, newMember(server.Host, server.Chroot, Resolve(ctx, state, from, server.Host)))
 		}
 	}
 }
@@ -70,6 +59,16 @@ func newMember(host, chroot string, resolution Resolution) member {
 		}
 	}
 	return m
+}
+
+// SameServers reports whether a pod is known to reach the same servers under two names.
+func SameServers(ctx context.Context, state surroundings.Surroundings, from Origin, one, other string) bool {
+	a, b := newMember(one, "", Resolve(ctx, state, from, one)), newMember(other, "", Resolve(ctx, state, from, other))
+	if !a.found || !b.found {
+		return false
+	}
+	a.targets[0].pod, b.targets[0].pod = "", "" // any broker leads to its whole cluster
+	return a.same(&b) == mesh.Yes
 }
 
 func targetOf(host mesh.Host) target {

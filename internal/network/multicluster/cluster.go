@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -47,7 +49,7 @@ type Node struct {
 	id   identity.ID
 	form string
 	// superUsers is super.users, and trusted the trust domains that it accepts.
-	superUsers workload.Setting
+	superUsers broker.Value
 	trusted    string
 }
 
@@ -68,17 +70,15 @@ func NodeOf(ctx context.Context, w *workload.Workload, m *Mesh, usesIdentity boo
 	}
 	n.clusterID = known(p.Variable, "CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
 	n.quorum = p.Cluster()
-	if id := known(p.Property, "node.id", "broker.id"); id != "-1" {
-		n.nodeID = id
+	config := broker.Of(p)
+	if id, ok := config.NodeID(); ok {
+		n.nodeID = strconv.Itoa(id)
 	}
 	if usesIdentity {
 		domain, _ := mesh.TrustDomain(ctx, w.Sidecar, m.state)
 		n.id = identity.ID{TrustDomain: domain, Namespace: n.namespace, Account: topology.ServiceAccount(w.Pod)}
 		n.form, n.trusted = known(p.Property, identity.NameProperty), known(p.Property, identity.TrustDomainsProperty)
-		var set bool
-		if n.superUsers, set = p.Property("super.users"); !set {
-			n.superUsers.Known = p.Complete()
-		}
+		n.superUsers = config.Value(broker.SuperUsersProperty)
 	}
 	return n, true
 }
@@ -101,11 +101,10 @@ func (n *Node) isSuperUser(id identity.ID) mesh.Answer {
 	switch {
 	case n.id.Account == "", id.Account == "", !identity.Trusts(cmp.Or(n.trusted, n.id.TrustDomain), id.TrustDomain):
 		return mesh.No
-	case !n.superUsers.Known:
+	case n.superUsers.Unknown:
 		return mesh.Unknown
 	}
-	principal := "User:" + id.Name(n.form)
-	return mesh.AnswerOf(slices.ContainsFunc(strings.Split(n.superUsers.Value, ";"), func(user string) bool { return strings.TrimSpace(user) == principal }))
+	return mesh.AnswerOf(slices.Contains(broker.SuperUsers(n.superUsers.Text), "User:"+id.Name(n.form)))
 }
 
 // distinct reports whether two groups of nodes are separate clusters, and not one that is stretched.

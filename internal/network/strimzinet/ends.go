@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -54,9 +55,7 @@ func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links
 			listening.Protocol = links.ZooKeeper
 		}
 		if l := port.Declared; l != nil {
-			security := strimzi.SecurityOf(l.Node.Get("authentication"))
-			listening.SASL, listening.Certificate, listening.Mechanisms = security.SASL, security.Certificate, security.Mechanisms
-			listening.MeshIdentity = strimzi.UsesMeshIdentity(l.Node)
+			setSecurity(&listening, new(strimzi.ReadListener(m.Resource.Root, l.Node)))
 			// A running pod is checked, but a manifest may show it before the webhook has added the label.
 			listening.Labeled = g.Source.Document != nil || g.Pod.At("metadata", "labels", identity.Label(l.Port)).Text() == identity.LabelValue
 			listening.Advertised, listening.AdvertisedAt = m.Advertised(g, *l), script.At(l.Node)
@@ -150,4 +149,10 @@ func Dialling(ctx context.Context, end *links.End, targets []strimzi.Target, sta
 		addresses = append(addresses, net.JoinHostPort(to.Host, strconv.Itoa(to.Port)))
 	}
 	return links.NewAsking(ctx, end, strings.Join(addresses, ","), state)
+}
+
+// setSecurity copies what a listener requires of its clients.
+func setSecurity(port *links.ListeningPort, listener *broker.Listener) {
+	port.MeshIdentity, port.Mechanisms = listener.MeshIdentity, listener.Mechanisms
+	port.SASL, port.Certificate = listener.Requires()
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -36,7 +37,7 @@ func (c *cluster) checkListeners(ctx context.Context, next prediction) error {
 		recorded := w.Pod.At("metadata", "annotations", mutators.IdentityAnnotation).Text()
 		problem := fmt.Sprintf("%s would get no mesh identity (%s)", p, recorded)
 		if len(left) > 0 {
-			problem = fmt.Sprintf("%s would keep %s in plaintext", p, nodeidentity.Describe(left))
+			problem = fmt.Sprintf("%s would keep %s in plaintext", p, broker.Describe(left...))
 		}
 		problems = append(problems, problem)
 		for _, cause := range causes {
@@ -98,13 +99,13 @@ func (c *cluster) openListeners(ctx context.Context, p *pool) string {
 	open := nodeidentity.PlaintextListeners(p.written)
 	all, _ := pods.Doors(ctx, p.written, c.State)
 	for i := range all {
-		listener := workload.Listener{Name: all[i].Listener, Port: all[i].Port}
-		if (all[i].By == pods.KnownByNothing || all[i].By == pods.KnownUnseen) && !slices.ContainsFunc(open, func(l workload.Listener) bool { return l.Port == listener.Port }) {
+		listener := broker.Listener{Listener: workload.Listener{Name: all[i].Listener, Port: all[i].Port}}
+		if (all[i].By == pods.KnownByNothing || all[i].By == pods.KnownUnseen) && !slices.ContainsFunc(open, func(l broker.Listener) bool { return l.Port == listener.Port }) {
 			open = append(open, listener)
 		}
 	}
 	if len(open) == 0 {
 		return ""
 	}
-	return " (" + nodeidentity.Describe(open) + ")"
+	return " (" + broker.Describe(open...) + ")"
 }

@@ -1,7 +1,6 @@
 package identitychange
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -13,8 +12,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -45,12 +46,10 @@ func (p phase) annotate(annotations map[string]string) map[string]string {
 
 // requested returns the phase in which a pool's next pod starts.
 func (c *cluster) requested(p *pool) phase {
-	value := func(key string) string {
-		return cmp.Or(p.set.Spec.Template.Annotations[key], c.namespace.Annotations[key])
-	}
-	mode := cmp.Or(settings.Mode(value(mutators.PrincipalBuilderAnnotation)), c.Settings.Mutators[mutators.PrincipalBuilder{}.Name()])
-	switch written := phase(value(mutators.PhaseAnnotation)); {
-	case mode != settings.Enforce:
+	namespace := surroundings.Namespace{Annotations: c.namespace.Annotations}
+	request := broker.ReadIdentityRequest(p.written.Pod.At("metadata", "annotations"), namespace, string(c.Settings.Mutators[mutators.PrincipalBuilder{}.Name()]))
+	switch written := phase(request.Phase); {
+	case !request.Enforced():
 		return off
 	case written == plaintext || written == moving || written == moved:
 		return written

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
-	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -25,28 +25,30 @@ type listener struct {
 }
 
 func (l listener) String() string {
-	return nodeidentity.Describe([]workload.Listener{l.Listener}) + " (" + cmp.Or(l.protocol, "unknown protocol") + ")"
+	return broker.Describe(broker.Listener{Listener: l.Listener}) + " (" + cmp.Or(l.protocol, "unknown protocol") + ")"
 }
 
 // listeners returns the broker's client listeners. The inter-broker listener comes last, because it
 // often takes other credentials. For a dedicated controller it returns the controller listeners.
 func (b *Broker) listeners() (all []listener) {
-	setting, _ := b.Process.Property("listeners")
-	configured := workload.ReadListeners(setting.Written())
-	protocols, _ := b.Process.Protocols(configured)
-	for _, port := range nodeidentity.Ports(b.Pod) {
-		if !slices.ContainsFunc(configured, func(l workload.Listener) bool { return l.Port == port }) {
-			configured = append(configured, workload.Listener{Port: port})
+	config, labeled := broker.Of(b.Process), nodeidentity.Ports(b.Pod)
+	configured := slices.Clone(config.Listeners())
+	for _, port := range labeled {
+		if listener := config.ListenerOn(port); listener.Name == "" {
+			configured = append(configured, *listener)
 		}
 	}
-	controlPlane, _ := b.Process.Property("control.plane.listener.name")
-	notForClients := append(slices.Clone(b.Process.ControllerListeners()), strings.ToUpper(controlPlane.Value))
+	notForClients := append(slices.Clone(b.Process.ControllerListeners()), strings.ToUpper(config.Value(broker.ControlPlaneProperty).Text))
 	if b.Process.Role == catalogue.Controller {
 		notForClients = nil
 	}
 	var internal []listener
 	for _, each := range configured {
-		switch one := (listener{each, cmp.Or(b.identityOn(each), protocols.Of(each.Name))}); {
+		one := listener{Listener: each.Listener, protocol: each.Protocol}
+		if each.MeshIdentity || slices.Contains(labeled, each.Port) { // the label is there even if the config cannot be read
+			one.protocol = meshIdentity
+		}
+		switch {
 		case one.Port == 0, one.Name != "" && slices.Contains(notForClients, one.Name):
 		case slices.Contains(b.Process.NodeListeners(), one.Name):
 			internal = append(internal, one)
@@ -55,16 +57,6 @@ func (b *Broker) listeners() (all []listener) {
 		}
 	}
 	return append(all, internal...)
-}
-
-// identityOn returns meshIdentity if the listener expects the header. The label is there even if
-// the config cannot be read.
-func (b *Broker) identityOn(l workload.Listener) string {
-	factory, _ := b.Process.ForListener(l.Name, identity.EngineFactoryProperty)
-	if slices.Contains(nodeidentity.Ports(b.Pod), l.Port) || strings.HasSuffix(strings.TrimSpace(factory.Value), ".MeshIdentitySslEngineFactory") {
-		return meshIdentity
-	}
-	return ""
 }
 
 // chooseListener returns the listener with the wanted name or port, if set, that a client with that

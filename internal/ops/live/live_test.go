@@ -15,8 +15,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// broker returns a pod of the StatefulSet NAMESPACE/NAME, with properties as NAME=VALUE.
-func broker(t *testing.T, set, labels string, properties ...string) *Broker {
+// brokerPod returns a pod of the StatefulSet NAMESPACE/NAME, with properties as NAME=VALUE.
+func brokerPod(t *testing.T, set, labels string, properties ...string) *Broker {
 	t.Helper()
 	namespace, name, _ := strings.Cut(set, "/")
 	var env strings.Builder
@@ -39,8 +39,8 @@ spec:
 func TestChoosingACluster(t *testing.T) {
 	const shared, local = "controller.quorum.voters=1@controller:9093", "controller.quorum.voters=1@localhost:9093"
 	all := group(nil, []*Broker{
-		broker(t, "events/hot", "", shared), broker(t, "events/cold", "", shared), broker(t, "logs/hot", "", shared),
-		broker(t, "test/one", "", local), broker(t, "test/two", "", local),
+		brokerPod(t, "events/hot", "", shared), brokerPod(t, "events/cold", "", shared), brokerPod(t, "logs/hot", "", shared),
+		brokerPod(t, "test/one", "", local), brokerPod(t, "test/two", "", local),
 	})
 	inTest := func(c *Cluster) bool { return c.Namespace == "test" }
 	for _, test := range []struct {
@@ -64,7 +64,7 @@ func TestChoosingACluster(t *testing.T) {
 }
 
 func TestChoosingAListener(t *testing.T) {
-	b := broker(t, "events/kafka", "sluice.dev/identity-9090: mesh, sluice.dev/identity-9095: mesh",
+	b := brokerPod(t, "events/kafka", "sluice.dev/identity-9090: mesh, sluice.dev/identity-9095: mesh",
 		"listeners=CONTROLLER://:9090,REPLICATION://:9091,OPEN://:9092,TLS://:9093,MESH://:9095", "advertised.listeners=TLS://tls.example.org:443",
 		"listener.security.protocol.map=CONTROLLER:SSL,REPLICATION:SSL,OPEN:PLAINTEXT,TLS:SSL,MESH:SSL",
 		"controller.listener.names=CONTROLLER", "inter.broker.listener.name=REPLICATION")
@@ -101,7 +101,7 @@ func TestAdministratorIsASuperUser(t *testing.T) {
 		{[]string{domains, "sluice.identity.principal.name={namespace}/{service-account}", "super.users=User:CN=operator;User:ops/admin"}, admin, "ops/admin"},
 		{[]string{domains, "super.users=User:CN=operator"}, own, own},
 	} {
-		b := broker(t, "events/kafka", "", test.properties...)
+		b := brokerPod(t, "events/kafka", "", test.properties...)
 		if id, principal := b.administrator(); id.String() != test.id || principal != "User:"+test.principal {
 			t.Errorf("%q: %s as %s", test.properties, id, principal)
 		}
@@ -125,7 +125,7 @@ func TestPropertiesThatOnlyTheRunningBrokerSetsAreOutdated(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer client.Close()
-	cluster := &Cluster{Brokers: []*Broker{broker(t, "events/kafka", "", "super.users=User:admin")}}
+	cluster := &Cluster{Brokers: []*Broker{brokerPod(t, "events/kafka", "", "super.users=User:admin")}}
 	if got := cluster.Outdated(t.Context(), client); len(got) != 1 || got[0] != kafka.AllowIfNoneProperty {
 		t.Errorf("got %q", got)
 	}

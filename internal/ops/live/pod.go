@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -22,7 +22,7 @@ func (f *Finder) ConnectPod(ctx context.Context, pod *workload.Workload, securit
 	node := f.brokerIn(ctx, pod)
 	if node == nil {
 		node = &Broker{Workload: pod, Process: nodeidentity.KafkaProcess(pod), Authorization: &pods.Authorization{}}
-		node.Authorization.SuperUsers, _ = access.SuperUsers(node.text(kafka.SuperUsersProperty))
+		node.Authorization.SuperUsers = broker.Of(node.Process).SuperUsers()
 		wanted = "" // it names a listener of the brokers
 	}
 	cluster := &Cluster{Namespace: pod.Object.Namespace, Names: []string{workload.OwnerOf(pod.Root).Name}, Brokers: []*Broker{node}, config: f.config}

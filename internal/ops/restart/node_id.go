@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/kafka"
+	brokerconfig "github.com/sluice-dev/sluice/internal/model/broker"
 )
 
 // nodeID returns a Kafka node's ID: from its own answer, its config, or the voter that has its name.
@@ -20,16 +20,14 @@ func (m *member) nodeID(quorum *kafka.Quorum) (id int32, known bool) {
 	var configured []int32
 	if m.workload != nil {
 		for _, process := range m.workload.Processes {
-			voters, _ := process.Property("controller.quorum.voters")
-			for voter := range strings.SplitSeq(voters.Value, ",") {
-				text, address, _ := strings.Cut(voter, "@")
-				if id, ok := parseID(text); ok {
-					hosts[id], _, _ = strings.Cut(address, ":")
+			config := brokerconfig.Of(process)
+			for _, voter := range config.Voters() {
+				if voter.ID >= 0 {
+					hosts[int32(voter.ID)] = voter.Host
 				}
 			}
-			setting, _ := process.Property("node.id")
-			if id, ok := parseID(setting.Value); ok && setting.Known {
-				configured = append(configured, id)
+			if id, ok := config.NodeID(); ok && process.Role.ServesKafka() {
+				configured = append(configured, int32(id))
 			}
 		}
 	}
@@ -43,11 +41,6 @@ func (m *member) nodeID(quorum *kafka.Quorum) (id int32, known bool) {
 	default:
 		return 0, false
 	}
-}
-
-func parseID(text string) (int32, bool) {
-	number, err := strconv.ParseInt(strings.TrimSpace(text), 10, 32)
-	return int32(number), err == nil
 }
 
 // namesakes returns the voters whose host may be the pod. A quorum that spans namespaces or Kubernetes

@@ -179,6 +179,6 @@ func IsOldProducer(ctx context.Context, w *workload.Workload, brokers ...*worklo
 		return true
 	}
 	return slices.ContainsFunc(brokers, func(broker *workload.Process) bool {
-		return slices.Contains(features.OfProcess(broker).OldProducers.Accounts(), account)
+		return slices.Contains(features.OfProcess(broker).OldProducers.List(), account)
 	})
 }

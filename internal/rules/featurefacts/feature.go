@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/internal/meshid/features"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -112,7 +113,7 @@ func (c *Checker) Resource(ctx context.Context, root *document.Node, namespace s
 
 // requests reports a feature at its property, or else at fallback.
 func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, written *features.Broker, fallback facts.Place) (all []facts.Instance) {
-	add := func(feature *features.Feature, value features.Value, state, detail string) *request {
+	add := func(feature *features.Feature, value broker.Value, state, detail string) *request {
 		if bad, why := written.Invalid(feature); why != "" && b.usesPlugin() {
 			value, state, detail = bad, invalid, why
 		}
@@ -138,7 +139,7 @@ func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, wri
 	}
 	state, detail := b.oldProducersState(planOf(features.OldProducers))
 	if found := add(features.OldProducers, written.OldProducers, state, detail); found.state == on {
-		found.missing = slices.DeleteFunc(b.OldProducers.Accounts(), func(account string) bool {
+		found.missing = slices.DeleteFunc(b.OldProducers.List(), func(account string) bool {
 			namespace, name, _ := strings.Cut(account, "/")
 			return facts.AccountExists(ctx, namespace, name, c.Around) != mesh.No
 		})
@@ -151,7 +152,7 @@ func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, wri
 // oldProducersState returns "" if the feature is not requested. plan is nil unless the settings request it.
 func (b *brokers) oldProducersState(plan *features.Plan) (state, detail string) {
 	feature, own := features.OldProducers, b.OldProducers
-	listed, entries := own.Accounts(), strings.Split(own.Text, ",") // the plugin rejects an empty entry too
+	listed, entries := own.List(), strings.Split(own.Text, ",") // the plugin rejects an empty entry too
 	bad := slices.IndexFunc(entries, func(entry string) bool { return !identity.IsAccount(strings.TrimSpace(entry)) })
 	switch answer, why := b.unlessPinned(b.TranslatesOldProducers()); {
 	case own.Unknown && plan != nil:

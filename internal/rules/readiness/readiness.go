@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -117,7 +118,7 @@ func (b *Broker) isAlone() bool {
 // is a quorum, so the pod must then start and be reachable while it is unready.
 func (b *Broker) mayVote() bool {
 	p := b.Process
-	roles, set := p.Property("process.roles")
+	roles, set := p.Property(broker.RolesProperty)
 	return set && !roles.Known || !set && (p.KRaft || !p.Complete()) || slices.ContainsFunc(b.Workload.Processes, func(one *workload.Process) bool {
 		return one.Controller || one.Role == catalogue.ZooKeeper
 	})
@@ -168,21 +169,15 @@ func (b *Broker) voterServices() (all []surroundings.Object, known bool) {
 	return all, known && named
 }
 
-// listeners returns the process's listeners, or nil if they are unknown.
-func listeners(p *workload.Process) []workload.Listener {
-	setting, _ := p.Property("listeners")
-	return workload.ReadListeners(setting.Written())
-}
-
 // brokerPorts returns the ports that the kubelet can reach and that open when the broker is ready.
 // A controller listener opens long before that.
 func brokerPorts(p *workload.Process) (ports []int) {
-	controllers := p.ControllerListeners()
-	if names, set := p.Property("controller.listener.names"); set && !names.Known {
+	config := broker.Of(p)
+	if names := config.Value(broker.ControllerListenersProperty); names.Set && names.Unknown {
 		return nil
 	}
-	for _, listener := range listeners(p) {
-		if listener.Port > 0 && listener.Port < 1<<16 && isWildcard(listener.Host) && !slices.Contains(controllers, listener.Name) {
+	for _, listener := range config.Listeners() {
+		if listener.Port > 0 && listener.Port < 1<<16 && isWildcard(listener.Host) && !listener.Controller {
 			ports = append(ports, listener.Port)
 		}
 	}
@@ -191,7 +186,7 @@ func brokerPorts(p *workload.Process) (ports []int) {
 
 // bindsToName reports whether a listener may bind to a DNS name, which an unready pod may not have.
 func bindsToName(p *workload.Process) bool {
-	return slices.ContainsFunc(listeners(p), func(listener workload.Listener) bool {
+	return slices.ContainsFunc(broker.Of(p).Listeners(), func(listener broker.Listener) bool {
 		return !isWildcard(listener.Host) && !workload.IsLoopback(listener.Host)
 	})
 }

@@ -38,6 +38,16 @@ findings contains {
 	"fix": {"set": sprintf("%d", [input.copies_to_keep])},
 } if {
 	input.copies == "unplaceable"
+	input.copies_to_keep > 0
+}
+
+findings contains {
+	"rule": "quorum/single-copy",
+	"fact": "copies",
+	"message": sprintf("%s need replication factor %d, but the number of brokers found is %d", [input.copied, input.copy_count, input.brokers]),
+} if {
+	input.copies == "unplaceable"
+	input.copies_to_keep == 0
 }
 
 findings contains {

@@ -45,3 +45,10 @@ test_single_copy_names_the_min_isr_property if {
 	[finding] := single_copy_findings({"copies": "barely", "copies_in_sync_property": "transaction.state.log.min.isr"})
 	contains(finding.message, "transaction.state.log.min.isr")
 }
+
+test_single_copy_offers_no_fix_for_brokers_that_may_not_be_alone if {
+	facts := {"copies": "unplaceable", "copied": "new topics", "copy_count": 3, "brokers": 1, "copies_to_keep": 0}
+	some finding in quorum.findings with input as object.union(clean.broker, facts)
+	finding.rule == "quorum/single-copy"
+	not finding.fix
+}

@@ -1,49 +1,37 @@
-package operators
+package operator
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// KoperatorCluster is Koperator's cluster resource kind.
-var KoperatorCluster = surroundings.Kind{Group: "kafka.banzaicloud.io", Name: "KafkaCluster"}
-
-// Brokers returns the objects that an operator generates for a resource's brokers, with one entry
-// per kind of pod. It returns nil if the resource's listener format is not supported.
-func Brokers(root *document.Node, namespace string) []*GeneratedPods {
-	return BrokersIn(context.Background(), root, namespace, surroundings.None{})
-}
-
-// BrokersIn is like Brokers, with one entry for each Strimzi node pool in the cluster state.
-func BrokersIn(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) []*GeneratedPods {
-	if surroundings.KindOf(root) == surroundings.StrimziKafka {
-		return strimziBrokers(strimzi.Describe(ctx, surroundings.Object{Root: root}, namespace, state))
-	}
-	if surroundings.KindOf(root) != KoperatorCluster {
+func (koperator) Brokers(_ context.Context, resource *document.Node, namespace string, _ surroundings.Surroundings) []*Pods {
+	if surroundings.KindOf(resource) != surroundings.KoperatorCluster {
 		return nil
 	}
-	object := workload.Identify(root)
-	if object.Namespace == "" {
-		object.Namespace = namespace
-	}
-	return koperatorBrokers(object, root.Get("spec"))
+	object := workload.Identify(resource)
+	object.Namespace = cmp.Or(object.Namespace, namespace)
+	return koperatorBrokers(object, resource.Get("spec"))
 }
+
+// maxBrokerKinds bounds the kinds of broker pod that are modeled for one resource.
+const maxBrokerKinds = 256
 
 // koperatorBrokers models the broker pods and Services that Koperator generates.
 //
 // Sources: allBrokerService.go, headlessService.go, service.go and pod.go in pkg/resources/kafka,
 // and GetBrokerConfig in api/v1beta1/kafkacluster_types.go, in adobe/koperator.
-func koperatorBrokers(object verdict.Object, spec *document.Node) (all []*GeneratedPods) {
+func koperatorBrokers(object verdict.Object, spec *document.Node) (pods []*Pods) {
 	var listeners, ports []*document.Node
-	for _, listener := range slices.Concat(spec.At("listenersConfig", "internalListeners").Items(), spec.At("listenersConfig", "externalListeners").Items()) {
+	for _, listener := range koperatorListeners(spec) {
 		if number := listener.Get("containerPort"); number != nil {
 			listeners = append(listeners, listener)
 			ports = append(ports, mapping("name", "tcp-"+listener.Get("name").Text(), number.As("port"), number.As("targetPort"), text("protocol", "TCP")))
@@ -60,7 +48,7 @@ func koperatorBrokers(object verdict.Object, spec *document.Node) (all []*Genera
 				serviceOf(object.Name+"-"+id, object.Namespace, "", selector(text("brokerId", id)), ports),
 			}
 		}
-		all = append(all, &GeneratedPods{Services: services, Listeners: listeners, Pod: surroundings.Object{Root: document.View(
+		pods = append(pods, &Pods{Services: services, Listeners: listeners, Pod: surroundings.Object{Root: document.View(
 			text("apiVersion", "v1"), text("kind", "Pod"),
 			mapping("name", object.Name+"-"+id, text("namespace", object.Namespace),
 				selector(entriesOf("brokerLabels", own, group)...).WithKey("labels"),
@@ -71,17 +59,17 @@ func koperatorBrokers(object verdict.Object, spec *document.Node) (all []*Genera
 	for _, broker := range spec.Get("brokers").Items() {
 		name, own := broker.Get("brokerConfigGroup").Text(), broker.Get("brokerConfig")
 		group := spec.At("brokerConfigGroups", name)
-		if len(all) == maxParts || own == nil && groups[name] || spec.Get("kRaft").IsTrue() && !servesClients(own, group) {
+		if len(pods) == maxBrokerKinds || own == nil && groups[name] || spec.Get("kRaft").IsTrue() && !servesClients(own, group) {
 			continue
 		}
 		groups[name] = groups[name] || own == nil
 		id, _ := broker.Get("id").Int()
 		add(strconv.FormatInt(id, 10), group, own)
 	}
-	if all == nil {
+	if pods == nil {
 		add("0", nil, nil)
 	}
-	return all
+	return pods
 }
 
 // servesClients reports whether a node has the broker role. Koperator merges the roles of a broker
@@ -102,4 +90,21 @@ func entriesOf(field string, places ...*document.Node) (all []*document.Node) {
 		}
 	}
 	return all
+}
+
+// serviceOf builds a Service, setting clusterIP if address is not empty.
+func serviceOf(name, namespace, address string, selector *document.Node, ports []*document.Node) surroundings.Object {
+	spec := []*document.Node{selector.WithKey("selector"), document.NewSequence(ports...).WithKey("ports")}
+	if address != "" {
+		spec = append(spec, text("clusterIP", address))
+	}
+	return surroundings.Object{Root: document.View(text("apiVersion", "v1"), text("kind", "Service"),
+		mapping("name", name, text("namespace", namespace)).WithKey("metadata"), document.View(spec...).WithKey("spec"))}
+}
+
+func text(key, value string) *document.Node { return document.NewString(value).WithKey(key) }
+
+// mapping builds a mapping from one string entry and further nodes.
+func mapping(key, value string, more ...*document.Node) *document.Node {
+	return document.View(append([]*document.Node{text(key, value)}, more...)...)
 }
