@@ -361,6 +361,8 @@ unseen-super-user:
   rules: [identity/unknowable-super-user]
 other-authorizer:
   rules: [identity/authorizer-of-another-mode]
+invalid-config:
+  rules: [quorum/invalid-config]
 no-authorizer:
   rules: [identity/no-authorizer]
 controllers-differ:

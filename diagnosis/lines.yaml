@@ -331,9 +331,46 @@
 - lines: ['Principal = ... is Denied']
   says: Kafka denied this user.
   causes: [no-acl, acl-address, twice-typed, bare-super-user]
-- lines: ['TopicAuthorizationException: Not authorized to access topics:']
+- lines: ['TopicAuthorizationException: Not authorized to access topics:', 'Broker: Topic authorization failed']
   says: Kafka denied the client. The broker's authorizer log shows its principal.
   causes: [no-acl, no-login, unseen-account, missing-account, acl-address, waypoint-identity, partition-acls-off, mistaken-partition]
+- lines:
+    - 'requirement failed: advertised.listeners '
+    - 'requirement failed: controller.listener.names '
+    - 'requirement failed: If process.roles contains '
+    - 'requirement failed: The listeners config must only contain'
+    - 'requirement failed: There must be at least one broker advertised listener'
+    - 'requirement failed: broker.id must be'
+    - 'Each listener must have a different '
+    - 'If you have two listeners on the same port'
+    - 'Error creating broker listeners from '
+    - 'not found in listener.security.protocol.map'
+    - 'Error parsing configuration property ''listener.security.protocol.map'''
+    - 'ConfigException: Invalid security protocol '
+    - 'ConfigException: Only one of inter.broker.listener.name and'
+    - 'ConfigException: You must set `node.id` to the same value'
+    - 'ConfigException: If using process.roles, either'
+    - 'ConfigException: Duplicate role names'
+    - 'ConfigException: Failed to parse ...controller.quorum.'
+    - 'ConfigException: Failed to parse voter ID'
+    - 'ConfigException: Invalid configuration value for controller.quorum.voters'
+    - 'ConfigException: Invalid value ...for configuration node.id'
+    - 'ConfigException: Invalid value ...for configuration broker.id'
+    - 'ConfigException: Invalid value ...for configuration process.roles'
+    - 'ConfigException: Invalid value ...for configuration security.inter.broker.protocol'
+    - 'ConfigException: Missing ...node.id'
+    - 'ConfigException: Missing ...process.roles'
+    - 'ConfigException: Missing ...zookeeper.connect'
+    - 'ConfigException: Missing ...controller.listener.names'
+    - 'ConfigException: Configuration ''...listeners'' '
+    - 'ConfigException: Configuration ''process.roles'' '
+    - 'ConfigException: Configuration ''controller.listener.names'' '
+  says: Kafka rejected its config at startup. The line names the property.
+  causes: [invalid-config]
+- lines: [DuplicateBrokerRegistrationException]
+  says: Another broker has registered with this node ID.
+  normal: for a few seconds after a broker was killed, until its old session expires
+  causes: [invalid-config]
 - lines: [AuthorizerNotReadyException]
   says: Kafka has not loaded its ACLs yet, which requires a quorum.
   causes: [unknown-nodes, voter-principal, other-authorizer]

@@ -27,6 +27,7 @@ type Connection struct {
 // principal.
 func (n *Network) Connect(ctx context.Context, from *Member, host string, port int) (*Connection, error) {
 	c := &Connection{Connection: n.follow(ctx, n.tracer, from, Address{Host: host, Port: port})}
+	n.checkStartup(ctx, c.Connection)
 	if from.linkTo(c.Connection) != nil {
 		c.Rule, c.Protocol = from.kind.Rule(), cmp.Or(c.Protocol, links.Kafka) // the agent's port belongs to Kafka too
 	}

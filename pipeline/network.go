@@ -36,7 +36,9 @@ type Network struct {
 	sources map[*links.Server]Request
 	// nodes holds the servers that are Kafka nodes, apart from those that Strimzi resources describe.
 	nodes map[*links.Server]*topology.Node
-	users []*objects.ACLSource
+	// failedStartups caches startupFailure.
+	failedStartups map[*links.Server]*startupFailure
+	users          []*objects.ACLSource
 	// routes lists the VirtualServices. The first reviewedRoutes of them are under review.
 	routes         []links.Routes
 	reviewedRoutes int
@@ -135,6 +137,7 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 	n := &Network{
 		pipeline: p, extent: extent, sources: map[*links.Server]Request{}, reviewed: map[verdict.Object]bool{},
 		listeners: map[*links.Server][]pods.ClientListener{}, nodes: map[*links.Server]*topology.Node{},
+		failedStartups: map[*links.Server]*startupFailure{},
 	}
 	kustomized := readKustomizations(requests)
 	n.assumption = kustomized.assumption
@@ -207,6 +210,9 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 	}
 	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil {
 		n.addModel(m, request, underReview)
+		return nil
+	}
+	if hasFinished(request.Root) {
 		return nil
 	}
 	end := links.NewEnd(ctx, object, request.Namespace, p.surroundings)

@@ -193,6 +193,11 @@ func (p *Pipeline) Clients(ctx context.Context, objects iter.Seq[Request]) (all 
 }
 
 func isRunningPod(root *document.Node) bool {
+	return root.Get("kind").Text() == "Pod" && root.At("status", "podIP").Text() != "" && !hasFinished(root)
+}
+
+// hasFinished reports whether an object is a pod whose containers will not run again.
+func hasFinished(root *document.Node) bool {
 	phase := root.At("status", "phase").Text()
-	return root.Get("kind").Text() == "Pod" && root.At("status", "podIP").Text() != "" && phase != "Succeeded" && phase != "Failed"
+	return root.Get("kind").Text() == "Pod" && (phase == "Succeeded" || phase == "Failed")
 }

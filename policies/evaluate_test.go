@@ -126,6 +126,9 @@ func TestJudge(t *testing.T) {
 			}
 			var got []string
 			for _, finding := range findings {
+				if finding.Rule == "quorum/invalid-config" {
+					continue // the pods only set the properties that a case is about
+				}
 				got = append(got, fmt.Sprintf("%s %s %s", finding.Severity, finding.Rule, finding.Path))
 				if finding.Message == "" || finding.Place.Node == nil {
 					t.Errorf("%s has no message or location: %+v", finding.Rule, finding)
@@ -185,6 +188,7 @@ spec:
 		`pod.yaml:15:22 spec.template.spec.containers[0].env[0].value: User:ANONYMOUS is a super user: every unauthenticated client has full access`,
 		`pod.yaml:7:5 spec.template.metadata.annotations["proxy.istio.io/config"]: kafka may start before istio-proxy unless the mesh uses native sidecars`,
 		`pod.yaml:7:5 spec.template.metadata.annotations["proxy.istio.io/config"]: unless it is a native sidecar, istio-proxy exits 5 s after SIGTERM, but kafka may need longer to shut down cleanly`,
+		`pod.yaml:11:11 spec.template.spec.containers[0]: kafka cannot start as written: node.id is not set, which KRaft mode requires; give each node its own number, unless an overlay or another webhook does`,
 	}
 	var got []string
 	for _, finding := range findings {

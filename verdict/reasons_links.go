@@ -143,8 +143,8 @@ var linkReasons = []Reason{
 	{
 		Code: LinkNotListening, Outcome: OutcomeLink,
 		Title: "The pods do not listen on the target port",
-		Why:   "According to their config, the pods do not listen on the Service's targetPort. The client gets \"connection refused\", or its sidecar closes the connection.",
-		Do:    "Fix the Service's targetPort or the listeners.",
+		Why:   "According to their config, the pods do not listen on the Service's targetPort, or Kafka exits at startup. The client gets \"connection refused\", or its sidecar closes the connection.",
+		Do:    "Fix the Service's targetPort or the listeners. For a broker that cannot start, see quorum/invalid-config.",
 	},
 	{
 		Code: LinkOneRoute, Outcome: OutcomeLink,

@@ -3,6 +3,7 @@ package pods
 import (
 	"context"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
@@ -42,6 +43,8 @@ type pod struct {
 	namespace   surroundings.Namespace
 	// resolve resolves a hostname to a Service, from the pod's namespace.
 	resolve func(host string) (mesh.Host, surroundings.Knowledge)
+	// recognize recognizes a variant of the workload.
+	recognize func(root *document.Node) *workload.Workload
 	// waypointOf returns the waypoint that has a principal, or "".
 	waypointOf func(principal string) string
 	// brokers returns the known Kafka processes behind a hostname.
@@ -73,12 +76,13 @@ type process struct {
 
 // processCache holds lazily computed values that several facts share.
 type processCache struct {
-	config      *broker.Config
-	options     []workload.Option
-	hasOptions  bool
-	builder     *foundBuilder
-	replication *replication
-	probe       *readiness.Plan
+	startupProblem *broker.Problem
+	config         *broker.Config
+	options        []workload.Option
+	hasOptions     bool
+	builder        *foundBuilder
+	replication    *replication
+	probe          *readiness.Plan
 	// perListener is whether the config may contain per-listener properties.
 	perListener, hasPerListener bool
 	// servers are parsed from the config.
@@ -134,6 +138,9 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 			return resolution.Services[len(resolution.Services)-1], surroundings.Found
 		}
 		return mesh.ResolveHost(ctx, state, host, w.Object.Namespace) // tells an absent Service from an unknown one
+	}
+	p.recognize = func(root *document.Node) *workload.Workload {
+		return workload.Recognise(ctx, root, w.Object.Namespace, state)
 	}
 	p.brokers = func(name string) []*process {
 		host, _ := p.resolve(name)
