@@ -56,8 +56,26 @@ func (c *Connection) checkListener(ctx context.Context, to *destination, b *back
 		return outcome{Hop: Hop{Answer: mesh.Yes, Message: name}}
 	}
 	result := c.checkSecurity(b, listening, sent.innermost())
+	if result.Answer == mesh.No {
+		c.explainOrigination(&result, to, listening, sent.innermost())
+	}
 	result.worsen(c.checkIdentity(ctx, b, listening, sent))
 	return result
+}
+
+// explainOrigination corrects the reason and fix for a mismatch in TLS if the client's sidecar originates
+// it. A change to the client alone would then break the other of its two connections.
+func (c *Connection) explainOrigination(failure *outcome, to *destination, listening *ListeningPort, wire Wire) {
+	client, name := c.Usage.Security.TLS, c.From.displayName()
+	switch {
+	case listening.TLS != mesh.Yes:
+	case wire == Originated && client == mesh.Yes:
+		failure.because = name + " uses TLS, and a DestinationRule makes its sidecar add a second layer"
+		failure.fix = fmt.Sprintf("remove the DestinationRule's tls for Service %s, or set security.protocol of %s to %s", to.Service.Name, name, securityProtocol(mesh.No, cmp.Or(listening.SASL, mesh.No)))
+	case wire != Originated && client == mesh.No && c.bootstrap != nil && c.bootstrap.innermost == Originated:
+		failure.because = fmt.Sprintf("listener %s expects TLS, which the sidecar of %s only originates for the bootstrap address", listening.Name, name)
+		failure.fix = fmt.Sprintf("add a DestinationRule for Service %s with the same tls settings as for the bootstrap address", to.Service.Name)
+	}
 }
 
 // checkUnlisted decides a port that is not among the server's known ones.
