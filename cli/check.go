@@ -26,10 +26,14 @@ type checkOptions struct {
 	// baselineFile is the report of an earlier run, and known is its content.
 	baselineFile string
 	known        *baseline
+	// refused holds why fixes would break a connection.
+	refused map[fixKey]string
+	// complete reports whether --complete is set.
+	complete func() bool
 }
 
 func checkCommand(a *app.App) *cobra.Command {
-	c := &checkOptions{App: a}
+	c := &checkOptions{App: a, refused: map[fixKey]string{}}
 	command := &cobra.Command{
 		Use:   "check FILE|DIR|-...",
 		Short: "Check manifests for Kafka and Istio misconfigurations",
@@ -62,7 +66,8 @@ running pods, check also detects changes that would remove their mesh identity.
 With --fix, automatic fixes are written to the files first, and everything else
 is preserved byte for byte. The fixes are listed on standard error, and the
 report covers the remaining findings. --fix does not apply the changes that
-inject makes, or fixes that need a decision.
+inject makes, fixes that need a decision, or fixes that would break a connection
+between the manifests.
 
 By default, an object that is missing from the manifests is assumed to possibly
 exist in the cluster. With --complete, check reports the missing companion
@@ -117,6 +122,7 @@ Exit codes:
 	a.AssumeAmbientFlag(command)
 	a.KustomizeFlag(command)
 	flags := command.Flags()
+	c.complete = func() bool { return flags.Lookup("complete").Value.String() == "true" }
 	flags.BoolVar(&c.asWritten, "as-written", false, "check the manifests as written, without the webhook's changes")
 	flags.StringVar(&c.istio, "istio-version", "", "Istio proxy `VERSION`, such as 1.29; brokers are checked as inject would write them for that version")
 	flags.BoolVar(&c.fix, "fix", false, "write automatic fixes to the files")
@@ -159,10 +165,14 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) error {
 	if c.known, err = readBaseline(c.baselineFile); err != nil {
 		return err
 	}
-	if c.fix {
-		if err := c.fixFiles(ctx, arguments); err != nil {
-			return err
-		}
+	switch {
+	case c.fix:
+		err = c.fixFiles(ctx, arguments)
+	case c.complete() && !slices.ContainsFunc(c.inputs(ctx, arguments), (*app.Input).ReadsOnce):
+		_, err = c.fixable(ctx, arguments) // the report offers generated policies, so they are traced first
+	}
+	if err != nil {
+		return err
 	}
 	deployments, err := c.deployments(ctx, arguments)
 	if err != nil {
@@ -247,7 +257,7 @@ func (c *checkOptions) evaluate(ctx context.Context, review *app.Review, inputs 
 	}
 	return review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		shared.deduplicate(result.Report)
-		restrictFixes(result, uneditable, len(c.AssumeAmbient) > 0)
+		c.restrictFixes(result, uneditable)
 		return emit(result)
 	})
 }

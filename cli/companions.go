@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -56,6 +57,9 @@ With --across-networks, the output includes a Service for each broker, which
 clients on other Istio networks need. "sluice inject --across-networks" makes
 the brokers advertise them. The clients' cluster needs the namespace and copies
 of the Services: they are shown as a comment, or written to --remote-file.
+
+Every connection between the manifests is traced with the new objects, and one
+that would break a connection is skipped.
 
 Each object has a comment that explains its purpose. Skipped objects are listed
 on standard error with a reason code for "sluice explain". Objects that already
@@ -133,14 +137,28 @@ func create(name string, content []byte) error {
 // companionWriter collects the companion objects of one run.
 type companionWriter struct {
 	*app.App
-	out bytes.Buffer
-	// written maps each generated object to its YAML.
-	written map[verdict.Object][]byte
+	// generated lists the objects in order, and written maps each to its YAML without the comment.
+	generated []generatedObject
+	written   map[verdict.Object][]byte
 	// files describes what the inputs and context files contain.
 	files pipeline.Files
 	// workloads counts the recognized workloads.
 	workloads int
 	remote    remoteObjects
+}
+
+// generatedObject is a companion object of the workload owner.
+type generatedObject struct {
+	name, owner verdict.Object
+	text        []byte
+}
+
+func joinObjects(objects []generatedObject) []byte {
+	texts := make([][]byte, len(objects))
+	for i := range objects {
+		texts[i] = objects[i].text
+	}
+	return bytes.Join(texts, []byte("---\n"))
 }
 
 func writeCompanions(ctx context.Context, a *app.App, arguments []string, output string, files *pipeline.Files, remote remoteObjects) error {
@@ -157,6 +175,7 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	}
 	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files, remote: remote}
 	all.files.Described, all.files.Clients = review.Described, clients
+	unchanged := newImpact(a, inputs, pipeline.Whole)
 	for _, in := range inputs {
 		failed, err := all.input(ctx, review, in)
 		if err != nil {
@@ -165,6 +184,9 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 		outcome.Count(failed)
 	}
 	if err := all.addPlaintextRules(ctx, review, inputs); err != nil {
+		return err
+	}
+	if err := all.withholdHarmful(ctx, unchanged); err != nil {
 		return err
 	}
 	if err := all.write(output); err != nil {
@@ -176,17 +198,41 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	return outcome.Exit()
 }
 
+// withholdHarmful drops the objects that would break a connection between the manifests.
+func (b *companionWriter) withholdHarmful(ctx context.Context, unchanged *impact) error {
+	harmful, err := unchanged.harmful(ctx, len(b.generated), func(chosen []int) map[string][]byte {
+		var objects []generatedObject
+		for _, i := range chosen {
+			objects = append(objects, b.generated[i])
+		}
+		return map[string][]byte{"(generated)": joinObjects(objects)}
+	})
+	var kept []generatedObject
+	for i, one := range b.generated {
+		if broken, withheld := harmful[i]; withheld {
+			delete(b.written, one.name)
+			err = cmp.Or(err, b.logf("%s: %s skipped: %s [%s]", one.owner, one.name, broken, codeBlocksClient))
+		} else {
+			kept = append(kept, one)
+		}
+	}
+	b.generated = kept
+	return err
+}
+
+const codeBlocksClient verdict.Code = "companions/blocks-client"
+
 // write writes the objects for both clusters, or for neither.
 func (b *companionWriter) write(output string) error {
 	err := b.remote.write()
 	if err != nil || len(b.written) == 0 {
 		return err
 	}
-	b.out.WriteString(b.remote.comment())
+	content := append(joinObjects(b.generated), b.remote.comment()...)
 	if output == app.StandardInput {
-		_, err = b.out.WriteTo(b.Stdout)
+		_, err = b.Stdout.Write(content)
 	} else {
-		err = create(output, b.out.Bytes())
+		err = create(output, content)
 	}
 	if err != nil && b.remote.file != "" {
 		_ = os.Remove(b.remote.file) // it did not exist before
@@ -262,10 +308,7 @@ func (b *companionWriter) add(found *pipeline.ObjectCompanions) error {
 		case missing.IsRemote():
 			b.remote.add(missing, text)
 		case !ok:
-			if b.out.Len() > 0 {
-				b.out.WriteString("---\n")
-			}
-			b.out.Write(text)
+			b.generated = append(b.generated, generatedObject{name: missing.Object, owner: found.Object, text: text})
 			b.written[missing.Object] = content
 		case bytes.Equal(before, content):
 			err = b.logf("%s: %s was already generated for another workload [%s]", found.Object, missing.Object, verdict.CompanionAlready)

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -59,14 +60,62 @@ type fixable struct {
 	findings []verdict.Finding
 }
 
-// fixable checks the inputs and returns the files that have fixes.
+// fixable checks the inputs and returns the files that have fixes. It records in c.refused those that
+// would break a connection.
 func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixable, error) {
+	fixes, err := c.fixes(ctx, arguments)
+	if err != nil || len(fixes) == 0 {
+		return nil, err
+	}
+	unchanged := newImpact(c.App, c.inputs(ctx, arguments), pipeline.Whole)
+	byFile := func(chosen []int) (files []*fixable) {
+		for _, i := range chosen {
+			at := slices.IndexFunc(files, func(file *fixable) bool { return file.name == fixes[i].Fix.File })
+			if at < 0 {
+				at, files = len(files), append(files, &fixable{name: fixes[i].Fix.File})
+			}
+			files[at].findings = append(files[at].findings, fixes[i])
+		}
+		return files
+	}
+	harmful, err := unchanged.harmful(ctx, len(fixes), func(chosen []int) map[string][]byte {
+		contents := map[string][]byte{}
+		for _, file := range byFile(chosen) {
+			if result, err := file.apply(); err == nil { // fixFile reports the error
+				contents[file.name] = result.content
+			}
+		}
+		return contents
+	})
+	var harmless []int
+	for i := range fixes {
+		if broken, refused := harmful[i]; refused {
+			c.refused[keyOfFix(&fixes[i])] = broken.String()
+		} else {
+			harmless = append(harmless, i)
+		}
+	}
+	return byFile(harmless), err
+}
+
+// fixKey identifies a finding while other fixes move its lines.
+type fixKey struct {
+	object              verdict.Object
+	rule, file, message string
+}
+
+func keyOfFix(finding *verdict.Finding) fixKey {
+	return fixKey{object: finding.Object, rule: finding.Rule, file: finding.File, message: finding.Message}
+}
+
+// fixes returns the findings that have a fix.
+func (c *checkOptions) fixes(ctx context.Context, arguments []string) (all []verdict.Finding, err error) {
 	inputs := c.inputs(ctx, arguments)
 	review, _, err := c.Prepare(ctx, inputs)
 	if err != nil {
 		return nil, err
 	}
-	var files []*fixable
+	clear(c.refused) // an earlier fix may have made one harmless
 	created := map[verdict.Object]bool{}
 	c.known.restart()
 	err = c.evaluate(ctx, review, inputs, func(result *app.ReviewedInput) error {
@@ -82,24 +131,26 @@ func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixa
 					}
 					created[*object] = true
 				}
-				at := slices.IndexFunc(files, func(file *fixable) bool { return file.name == finding.Fix.File })
-				if at < 0 {
-					at = len(files)
-					files = append(files, &fixable{name: finding.Fix.File})
-				}
-				files[at].findings = append(files[at].findings, finding)
+				all = append(all, finding)
 			}
 		}
 		return nil
 	})
-	return files, err
+	return all, err
 }
 
-// fixFile applies the non-overlapping fixes of one file.
-func (c *checkOptions) fixFile(in *fixable) error {
+// fixedFile is a file, its new content, and the findings that this fixes.
+type fixedFile struct {
+	file    *document.File
+	content []byte
+	fixed   []verdict.Finding
+}
+
+// apply makes the non-overlapping fixes in memory.
+func (in *fixable) apply() (*fixedFile, error) {
 	data, err := app.ReadFile(in.name)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	file := document.NewFile(in.name, data)
 	chosen, fixed := newDocuments(file, in.findings)
@@ -119,14 +170,21 @@ func (c *checkOptions) fixFile(in *fixable) error {
 	}
 	content, ok := document.Apply(file.Data, chosen)
 	if !ok {
-		return fmt.Errorf("%s: two fixes overlap; apply them manually", in.name)
+		return nil, fmt.Errorf("%s: two fixes overlap; apply them manually", in.name)
 	}
-	if err := stillParses(file, content); err != nil {
+	return &fixedFile{file: file, content: content, fixed: fixed}, stillParses(file, content)
+}
+
+// fixFile writes the fixes of one file, and lists them.
+func (c *checkOptions) fixFile(in *fixable) error {
+	result, err := in.apply()
+	if err == nil {
+		err = rewrite(result.file, result.content)
+	}
+	if err != nil {
 		return err
 	}
-	if err := rewrite(file, content); err != nil {
-		return err
-	}
+	fixed := result.fixed
 	slices.SortStableFunc(fixed, func(a, b verdict.Finding) int {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))
 	})
@@ -209,9 +267,10 @@ func touches(edit document.Edit, others []document.Edit) bool {
 }
 
 // restrictFixes disables fixes that would edit a file outside the inputs, such as a context file, or
-// one that cannot be edited. uneditable has the reason, or "", for each input. A preview has no fixes
-// at all.
-func restrictFixes(result *app.ReviewedInput, uneditable map[string]string, preview bool) {
+// one that cannot be edited, and those that would break a connection. uneditable has the reason, or "",
+// for each input. A preview has no fixes at all.
+func (c *checkOptions) restrictFixes(result *app.ReviewedInput, uneditable map[string]string) {
+	preview := len(c.AssumeAmbient) > 0
 	for i := range result.Report.Objects {
 		findings := result.Report.Objects[i].Verdict.Findings
 		for j := range findings {
@@ -224,7 +283,7 @@ func restrictFixes(result *app.ReviewedInput, uneditable map[string]string, prev
 			if !isInput {
 				reason = "it is defined in " + fix.File + ", which is not one of the checked manifests; change it there"
 			}
-			if reason != "" {
+			if reason = cmp.Or(reason, c.refused[keyOfFix(&findings[j])]); reason != "" {
 				findings[j].Fix = &verdict.Fix{File: fix.File, Refused: reason}
 			}
 		}

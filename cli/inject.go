@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -162,8 +163,15 @@ func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 	outcome := app.Tally{App: in.App, Hints: !in.quiet && in.report != "json"}
 	outcome.Count(problems)
 	to := in.sink(inputs)
+	// Admission is left out, because it would make the same changes to the original manifests.
+	unchanged := newImpact(in.App, inputs, pipeline.Part)
+	patched := map[string][]byte{}
 	err = review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
+		if content := patchedContent(result); content != nil {
+			patched[result.Input.Name] = content
+			unchanged.originals[result.Input.Name] = result.File.Data
+		}
 		err := to.write(result)
 		if err != nil && in.inPlace {
 			// This file is unchanged. Continue with the others.
@@ -187,7 +195,38 @@ func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 	if err := reporter.Flush(); err != nil {
 		return err
 	}
+	if len(patched) > 0 && (in.quiet || in.report != "json") {
+		if err := in.warnOfBroken(ctx, unchanged, patched); err != nil {
+			return err
+		}
+	}
 	return outcome.Exit()
+}
+
+// patchedContent returns an input's manifests after the changes, or nil if there are none.
+func patchedContent(result *app.ReviewedInput) (content []byte) {
+	if len(result.Spliced) > 0 {
+		return result.Content()
+	}
+	changed := false
+	for _, object := range result.Objects {
+		changed = changed || len(object.Operations) > 0
+		content = append(object.Root.AppendJSON(content), '\n')
+	}
+	if !changed {
+		return nil
+	}
+	return content
+}
+
+// warnOfBroken names the clients that the changes cut off. Only a change that was asked for can do that,
+// such as mesh identity for a client without a sidecar.
+func (in *injectOptions) warnOfBroken(ctx context.Context, unchanged *impact, patched map[string][]byte) error {
+	broken, err := unchanged.of(ctx, patched)
+	for _, one := range broken {
+		in.Warn(fmt.Errorf("check this before you apply the result: %s", one))
+	}
+	return err
 }
 
 // contradictsMesh reports whether identity was skipped because the settings have the wrong trust domain.

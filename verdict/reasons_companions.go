@@ -67,6 +67,13 @@ var companionReasons = []Reason{
 		Do: "Commit it with the workload. Members that run outside this workload must use the same service account.",
 	},
 	{
+		Code: "companions/blocks-client", Outcome: OutcomeCompanion,
+		Title: "The object would break a connection",
+		Why: "Sluice traces each connection between the manifests before and after it adds an object, as can-connect does. With this one, a client " +
+			"could no longer connect. Usually its traffic bypasses its sidecar, or a Sidecar resource hides the Service, so that it sends plaintext.",
+		Do: "Change the client as the message describes, and run sluice companions again.",
+	},
+	{
 		Code: CompanionBypass, Outcome: OutcomeCompanion,
 		Title: "A Service port bypasses the sidecar",
 		Why: "The port does not accept mTLS, because a pod annotation excludes it from the sidecar or a PeerAuthentication " +
