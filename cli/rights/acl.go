@@ -75,7 +75,7 @@ Exit codes:
 	r.ContextFlag(command)
 	r.SettingsFlag(command)
 	r.partitionACLsFlag(command)
-	command.Flags().BoolVar(&r.aclsOnly, "acls-only", false, "ignore the brokers' config in the manifests, and compare the ACLs alone")
+	command.Flags().BoolVar(&r.ACLsOnly, "acls-only", false, "ignore the brokers' config in the manifests, and compare the ACLs alone")
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/webhook"
 )
@@ -71,10 +72,10 @@ func (o *allowControllerOptions) run(ctx context.Context) (err error) {
 		return err
 	}
 	if o.principal == "" {
-		if o.brokers.live && o.brokersNaming == nil {
+		if o.brokers.live && o.BrokersNaming == nil {
 			return fmt.Errorf("the brokers of %s do not use mesh identity, or their trust domain is unknown; name the controller with --principal", o.brokers.chosen)
 		}
-		naming, err := o.accountNaming(&aclSet{inventory: &inventory{}}, "")
+		naming, err := o.AccountNaming(&inventory.Set{Inventory: &inventory.Inventory{}}, "")
 		if err != nil {
 			return err
 		}
@@ -90,7 +91,7 @@ func (o *allowControllerOptions) run(ctx context.Context) (err error) {
 	if err := wanted[0].Validate(); err != nil {
 		return fmt.Errorf("--principal: %w", err)
 	}
-	return o.apply(ctx, &aclSet{bindings: wanted, inventory: &inventory{}})
+	return o.apply(ctx, &inventory.Set{Bindings: wanted, Inventory: &inventory.Inventory{}})
 }
 
 // controllerAccount returns the controller's service account as NAMESPACE/NAME. With --live it does

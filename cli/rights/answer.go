@@ -3,13 +3,11 @@ package rights
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 )
 
 // The answers of can-i.
@@ -47,10 +45,10 @@ func reasonFor(need access.Requirement, allowed bool, text string) reason {
 
 // answer evaluates a request for a principal. If the result depends on the client address, it uses
 // --host, or the sidecar's address for brokers behind a sidecar.
-func (q *canIOptions) answer(all *aclSet, principal string, request access.Request) (canIResult, error) {
-	index, who := all.index(), access.Requester{Principal: principal, Host: q.host}
+func (q *canIOptions) answer(all *inventory.Set, principal string, request access.Request) (canIResult, error) {
+	index, who := all.Index(), access.Requester{Principal: principal, Host: q.host}
 	if other := index.DecidingHost(principal, request); other != "" && q.host == "" {
-		if !all.proxied {
+		if !all.Proxied {
 			return canIResult{}, fmt.Errorf("the answer for %s depends on the client address, because ACLs treat %s differently; specify the address with --host", principal, other)
 		}
 		who.Host = pods.ProxyAddress
@@ -68,7 +66,7 @@ func (q *canIOptions) answer(all *aclSet, principal string, request access.Reque
 	}
 	switch {
 	case result.Answer == no:
-		result.Fix = all.remedy(index.WithPartitionACLs(), who, request)
+		result.Fix = all.Remedy(index.WithPartitionACLs(), who, request)
 	case !request.Client && lacksDescribe(index, who, request.Needs[0]):
 		q.Warn(fmt.Errorf("an ACL denies Describe on %s, so ordinary clients fail before they send this request", request.Needs[0].Pattern))
 	}
@@ -173,44 +171,4 @@ func (q *canIOptions) write(result canIResult) error {
 	}
 	_, err := fmt.Fprintf(q.Stdout, "fix: %s\n", result.Fix)
 	return err
-}
-
-// remedy returns instructions for granting the requirements, in the form in which the principal's
-// ACLs are defined.
-func (g *aclSet) remedy(index *access.Index, who access.Requester, request access.Request) string {
-	add, remove := index.Fix(who, request)
-	var steps, lines []string
-	for _, b := range remove {
-		steps, lines = g.step(steps, lines, b, "remove", "remove the Deny ACL", func(o *objects.ACLSource) bool { return slices.Contains(o.ACLs, b) })
-	}
-	for _, b := range access.Merge(add) {
-		steps, lines = g.step(steps, lines, b, "add", "add", func(o *objects.ACLSource) bool { return o.Principal == who.Principal })
-	}
-	var out strings.Builder
-	for i, step := range steps {
-		if i == 0 || steps[i-1] != step {
-			out.WriteString(step + "\n")
-		}
-		out.WriteString("  " + lines[i] + "\n")
-	}
-	if slices.ContainsFunc(request.Needs, access.Requirement.MeansPartition) {
-		fixed := access.New(slices.Concat(without(g.bindings, remove), add), g.config).WithPartitionACLs()
-		out.WriteString(g.supportStep(fixed.Checks(who, request)))
-	}
-	return strings.TrimSpace(out.String())
-}
-
-// step appends one line of a remedy and its heading. A Strimzi KafkaUser gets a rule, because the
-// operator would revert any other change. Otherwise the line is a kafka-acls.sh command.
-func (g *aclSet) step(steps, lines []string, b access.Binding, verb, action string, writes func(*objects.ACLSource) bool) (where, what []string) {
-	if i := slices.IndexFunc(g.objects, writes); i >= 0 && strings.HasPrefix(g.objects[i].Object.APIVersion, "kafka.strimzi.io/") {
-		if rule, err := access.UserRule(b); err == nil {
-			return append(steps, fmt.Sprintf("in %s, %s", g.objects[i].Object, action)), append(lines, rule)
-		}
-	}
-	command, err := access.Command(b, verb)
-	if err != nil {
-		command = "# " + err.Error()
-	}
-	return append(steps, action+" with kafka-acls.sh"), append(lines, command)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/report"
 )
@@ -26,7 +27,7 @@ type applyOptions struct {
 }
 
 func aclApply(a *app.App) *cobra.Command {
-	o := &applyOptions{aclOptions: aclOptions{App: a, changesACLs: true}}
+	o := &applyOptions{aclOptions: aclOptions{App: a, Selection: inventory.Selection{ChangesACLs: true}}}
 	command := &cobra.Command{
 		Use:   "apply FILE|DIR|-... --live | --bootstrap HOST:PORT",
 		Short: "Apply ACLs to a Kafka cluster",
@@ -104,18 +105,18 @@ func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
 	switch {
 	case err != nil:
 		return err
-	case len(wanted.uncertain) > 0:
-		return fmt.Errorf("nothing was changed, because it is unclear whether to apply some ACLs: %w", wanted.uncertain[0].Why)
-	case len(wanted.doubts) > 0:
+	case len(wanted.Uncertain) > 0:
+		return fmt.Errorf("nothing was changed, because it is unclear whether to apply some ACLs: %w", wanted.Uncertain[0].Why)
+	case len(wanted.Doubts) > 0:
 		return errors.New("nothing was changed, because the files may not declare what you expect; resolve the warnings above")
-	case len(wanted.bindings) == 0 && !o.allowEmpty:
+	case len(wanted.Bindings) == 0 && !o.allowEmpty:
 		return errors.New("nothing was changed, because the files have no ACLs; if that is intended, pass --allow-empty")
 	}
 	return o.apply(ctx, wanted)
 }
 
 // apply prints and makes the change that gives the brokers the wanted ACLs.
-func (o *applyOptions) apply(ctx context.Context, wanted *aclSet) error {
+func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 	s, err := o.connect(ctx)
 	if err != nil {
 		return err
@@ -130,15 +131,15 @@ func (o *applyOptions) apply(ctx context.Context, wanted *aclSet) error {
 		open, known = s.allowIfNone(ctx, current)
 		return open || !known
 	})
-	o.sync.ZooKeeper, o.sync.Harm = s.UsesZooKeeper(), o.harm(ctx, s, wanted.inventory)
-	plan := aclsync.Prepare(current, wanted.bindings, o.consenting(), mayBeOpen)
+	o.sync.ZooKeeper, o.sync.Harm = s.UsesZooKeeper(), o.harm(ctx, s, wanted.Inventory)
+	plan := aclsync.Prepare(current, wanted.Bindings, o.consenting(), mayBeOpen)
 	// An unknown setting is shown as true, where a change has the most side effects.
 	config := access.Config{SuperUsers: s.config.SuperUsers, AllowIfNone: open || !known}
-	after, support := plan.After(), partitionSupport{on: true}
+	after, support := plan.After(), inventory.PartitionSupport{On: true}
 	if touchesGrants(current, after) {
-		support = o.brokerSupport(ctx, s, partitionSupport{})
+		support = o.brokerSupport(ctx, s, inventory.PartitionSupport{})
 	}
-	if err := o.writeChanges(access.Compare(support.index(current, config), support.index(after, config)), o.output == "json", false); err != nil {
+	if err := o.writeChanges(access.Compare(support.Index(current, config), support.Index(after, config)), o.output == "json", false); err != nil {
 		return err
 	}
 	o.warnOfSupport(support)
@@ -151,7 +152,7 @@ func (o *applyOptions) apply(ctx context.Context, wanted *aclSet) error {
 	}
 	if !o.dryRun {
 		// The plan is the same, but a rejected ACL can change what needs consent.
-		plan = aclsync.Prepare(current, wanted.bindings, o.sync, mayBeOpen)
+		plan = aclsync.Prepare(current, wanted.Bindings, o.sync, mayBeOpen)
 		if err := plan.Apply(ctx, s); err != nil {
 			return fmt.Errorf("%w; part of the change may be applied, so run the command again", err)
 		}
@@ -175,10 +176,10 @@ func (o *applyOptions) reportWithheld(plan *aclsync.Plan) error {
 		}
 	}
 	if harm != nil {
-		o.Warn(fmt.Errorf("withheld %s (%s): %w", report.Count(len(harmful), "ACL"), abbreviate(harmful), harm))
+		o.Warn(fmt.Errorf("withheld %s (%s): %w", report.Count(len(harmful), "ACL"), inventory.Abbreviate(harmful), harm))
 	}
-	if len(failed) > maxReasons {
-		failed = append(failed[:maxReasons:maxReasons], fmt.Errorf("not added: %d more", len(failed)-maxReasons))
+	if len(failed) > inventory.MaxReasons {
+		failed = append(failed[:inventory.MaxReasons:inventory.MaxReasons], fmt.Errorf("not added: %d more", len(failed)-inventory.MaxReasons))
 	}
 	if failed = append(failed, plan.Failure()); errors.Join(failed...) == nil {
 		return nil
@@ -217,7 +218,7 @@ func patternList(patterns []access.Pattern) string {
 	for i, pattern := range patterns {
 		names[i] = pattern.String()
 	}
-	return abbreviate(names)
+	return inventory.Abbreviate(names)
 }
 
 // warnAbout prints what the change in permissions does not show.

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
@@ -25,11 +26,12 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 	if err != nil || len(clusters) == 0 {
 		return nil, err
 	}
-	inv := &inventory{}
-	unread := inv.loadCluster(ctx, a, connection)
+	inv := &inventory.Inventory{}
+	unread := loadCluster(ctx, inv, a, connection)
 	sources := make([]flow.Source, len(clusters))
 	for i, one := range clusters {
-		r := &aclOptions{App: a, cluster: one.String(), brokersNamespace: one.Namespace, brokersNaming: one.Naming(), brokers: brokerFlags{live: true, chosen: one}}
+		r := &aclOptions{App: a, brokers: brokerFlags{live: true, chosen: one}}
+		r.Selection = inventory.Selection{Cluster: one.String(), BrokersNamespace: one.Namespace, BrokersNaming: one.Naming()}
 		source := &sources[i]
 		*source = describeCluster(one)
 		if source.Open || source.Unknown != "" {
@@ -45,7 +47,7 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 			source.Notes = append(source.Notes, err.Error())
 		}
 		r.addDeclaredACLs(source, inv, unread)
-		if label := inv.roles.foreignLabel(clusters); label != "" {
+		if label := foreignLabel(&inv.Roles, clusters); label != "" {
 			source.Notes = append(source.Notes, fmt.Sprintf("RoleBindings with the label %s=%s are left out, because no brokers have that name", kafkaroles.ClusterLabel, label))
 		}
 	}
@@ -80,7 +82,7 @@ func findClusters(ctx context.Context, a *app.App, connection *cluster.Connectio
 func describeCluster(c *live.Cluster) flow.Source {
 	authorization := c.Authorization()
 	source := flow.Source{Name: c.String(), Config: authorization.Config, Open: errors.Is(authorization.Undecided, pods.ErrNoAuthorizer)}
-	source.PartitionACLs = runningSupport(c).answer()
+	source.PartitionACLs = runningSupport(c).Answer()
 	for _, broker := range c.Brokers {
 		source.Nodes = append(source.Nodes, broker.Object, broker.Authorization.Brokers)
 		if broker.Authorization.Operated {
@@ -97,14 +99,14 @@ func describeCluster(c *live.Cluster) flow.Source {
 }
 
 func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error {
-	all := &aclSet{}
+	all := &inventory.Set{}
 	_, err := r.readBrokers(ctx, all)
 	if source.Open = errors.Is(err, kafka.ErrNoAuthorizer); err != nil && !source.Open {
 		return err
 	}
-	source.Live, source.ACLs, source.Config, source.Notes = true, all.bindings, all.config, texts(slices.Concat(all.doubts, all.warnings))
-	source.PartitionACLs = all.partitions.answer()
-	if found := strimzi.FindUnreadable(all.bindings); found.Count > 0 {
+	source.Live, source.ACLs, source.Config, source.Notes = true, all.Bindings, all.Config, inventory.Texts(slices.Concat(all.Doubts, all.Warnings))
+	source.PartitionACLs = all.Partitions.Answer()
+	if found := strimzi.FindUnreadable(all.Bindings); found.Count > 0 {
 		has, err := r.brokers.chosen.HasUserOperator(ctx)
 		if has {
 			source.Unreadable = found
@@ -116,29 +118,29 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 }
 
 // addDeclaredACLs adds the ACLs in the cluster's objects. unread is the error from listing them.
-func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory, unread error) {
-	all := &aclSet{inventory: inv}
-	err := errors.Join(unread, errors.Join(inv.roles.unread...), r.choose(all))
-	r.cluster = r.brokersNamespace + "/" + inv.roles.labelOf(r.brokers.chosen)
-	err = errors.Join(err, r.addRoles(all))
-	if err == nil && !all.managed && len(all.objects)+len(all.bindings) == 0 {
+func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory.Inventory, unread error) {
+	all := &inventory.Set{Inventory: inv}
+	err := errors.Join(unread, errors.Join(inv.Roles.Unread...), r.selected().Choose(all))
+	r.Cluster = r.BrokersNamespace + "/" + labelOf(&inv.Roles, r.brokers.chosen)
+	err = errors.Join(err, r.selected().AddRoles(all))
+	if err == nil && !all.Managed && len(all.Objects)+len(all.Bindings) == 0 {
 		err = errors.New("no Role, KafkaUser or Job declares ACLs")
 	}
 	if err != nil {
 		source.Unknown = err.Error() + "; sluice audit --live reads the brokers' ACLs"
 	}
-	source.ACLs = all.bindings
-	source.Config.SuperUsers = append(source.Config.SuperUsers, all.config.SuperUsers...)
-	reasons := slices.Concat(all.doubts, all.warnings)
-	for _, group := range all.uncertain {
+	source.ACLs = all.Bindings
+	source.Config.SuperUsers = append(source.Config.SuperUsers, all.Config.SuperUsers...)
+	reasons := slices.Concat(all.Doubts, all.Warnings)
+	for _, group := range all.Uncertain {
 		source.Uncertain, reasons = append(source.Uncertain, group.ACLs...), append(reasons, group.Why)
 	}
-	source.Notes = append(source.Notes, texts(limited(reasons))...)
+	source.Notes = append(source.Notes, inventory.Texts(inventory.Limited(reasons))...)
 }
 
 // labelOf returns the cluster label that stands for a Kafka cluster. By default, the controller names
 // a cluster after its namespace.
-func (s *roleSource) labelOf(c *live.Cluster) string {
+func labelOf(s *inventory.RoleSource, c *live.Cluster) string {
 	labels := s.Clusters()
 	for _, name := range append(slices.Clone(c.Names), c.Namespace) {
 		if slices.Contains(labels, name) {
@@ -149,20 +151,11 @@ func (s *roleSource) labelOf(c *live.Cluster) string {
 }
 
 // foreignLabel returns a cluster label that stands for none of the clusters, or "".
-func (s *roleSource) foreignLabel(clusters []*live.Cluster) string {
+func foreignLabel(s *inventory.RoleSource, clusters []*live.Cluster) string {
 	for _, label := range s.Clusters() {
-		if !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return s.labelOf(c) == label }) {
+		if !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return labelOf(s, c) == label }) {
 			return label
 		}
 	}
 	return ""
-}
-
-func texts(errs []error) (all []string) {
-	for _, err := range errs {
-		if !slices.Contains(all, err.Error()) {
-			all = append(all, err.Error())
-		}
-	}
-	return all
 }

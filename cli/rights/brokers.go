@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/ops/live"
 )
@@ -101,9 +102,9 @@ func (r *aclOptions) connect(ctx context.Context) (s *brokerSession, err error) 
 	if !r.brokers.given() {
 		return nil, errors.New("specify the brokers with --bootstrap or --live")
 	}
-	s = &brokerSession{name: r.brokers.bootstrap.String(), superUsersKnown: r.superUsers != "", allowIfNoneKnown: r.openToAll}
-	s.config.AllowIfNone = r.openToAll
-	if s.config.SuperUsers, err = access.SuperUsers(r.superUsers); err != nil {
+	s = &brokerSession{name: r.brokers.bootstrap.String(), superUsersKnown: r.SuperUsers != "", allowIfNoneKnown: r.AllowIfNone}
+	s.config.AllowIfNone = r.AllowIfNone
+	if s.config.SuperUsers, err = access.SuperUsers(r.SuperUsers); err != nil {
 		return nil, fmt.Errorf("--super-users: %w", err)
 	}
 	var options kafka.Options
@@ -134,7 +135,7 @@ func (s *brokerSession) allowIfNone(ctx context.Context, acls []access.Binding) 
 }
 
 // readBrokers adds the brokers' ACLs and config to all, and returns a name for their source.
-func (r *aclOptions) readBrokers(ctx context.Context, all *aclSet) (string, error) {
+func (r *aclOptions) readBrokers(ctx context.Context, all *inventory.Set) (string, error) {
 	s, err := r.connect(ctx)
 	if err != nil {
 		return "", err
@@ -142,26 +143,26 @@ func (r *aclOptions) readBrokers(ctx context.Context, all *aclSet) (string, erro
 	defer s.Close()
 	acls, err := s.CurrentACLs(ctx)
 	if errors.Is(err, kafka.ErrIsolated) {
-		all.doubts = append(all.doubts, err)
+		all.Doubts = append(all.Doubts, err)
 	} else if err != nil {
 		return "", err
 	}
-	all.bindings = append(all.bindings, acls...)
-	all.warnings = append(all.warnings, s.hiddenConfig(ctx, acls)...)
-	if r.partition != "" || all.hasPartitionGrants() { // asking can make the broker log a denial
-		all.partitions = r.brokerSupport(ctx, s, all.partitions)
+	all.Bindings = append(all.Bindings, acls...)
+	all.Warnings = append(all.Warnings, s.hiddenConfig(ctx, acls)...)
+	if r.partition != "" || all.HasPartitionGrants() { // asking can make the broker log a denial
+		all.Partitions = r.brokerSupport(ctx, s, all.Partitions)
 	}
 	for _, user := range s.config.SuperUsers {
-		if !slices.Contains(all.config.SuperUsers, user) {
-			all.config.SuperUsers = append(all.config.SuperUsers, user)
+		if !slices.Contains(all.Config.SuperUsers, user) {
+			all.Config.SuperUsers = append(all.Config.SuperUsers, user)
 		}
 	}
-	all.config.AllowIfNone = all.config.AllowIfNone || s.config.AllowIfNone
+	all.Config.AllowIfNone = all.Config.AllowIfNone || s.config.AllowIfNone
 	if r.brokers.live {
-		all.configured, all.proxied = all.configured || s.superUsersKnown && s.allowIfNoneKnown, s.proxied
+		all.Configured, all.Proxied = all.Configured || s.superUsersKnown && s.allowIfNoneKnown, s.proxied
 	}
 	if s.undecided != nil {
-		all.undecided = s.undecided
+		all.Undecided = s.undecided
 	}
 	return s.name, nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -11,6 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // canIOptions holds the flags of the can-i command.
@@ -27,7 +30,7 @@ type canIOptions struct {
 }
 
 func canICommand(a *app.App) *cobra.Command {
-	q := &canIOptions{aclOptions: aclOptions{App: a, weighs: true}}
+	q := &canIOptions{aclOptions: aclOptions{App: a, Selection: inventory.Selection{Weighs: true}}}
 	command := &cobra.Command{
 		Use:   "can-i produce|consume TOPIC | run CLIENT | OPERATION RESOURCE NAME",
 		Short: "Check whether Kafka ACLs allow a client to do something",
@@ -175,7 +178,7 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 	if err != nil {
 		return err
 	}
-	request, err := q.requestOf(all.inventory, want)
+	request, err := q.requestOf(ctx, all.Inventory, want)
 	if err != nil {
 		return err
 	}
@@ -205,10 +208,13 @@ func (q *canIOptions) workloads(want query) (all []objectRef) {
 		all = append(all, as)
 	}
 	if as, ok := parseRef(q.as); ok {
-		q.clientsCluster = func(inv *inventory) []pods.ClusterName { return q.clusterOfClient(inv, as) }
+		q.ClientsCluster = func(inv *inventory.Inventory) []pods.ClusterName { return q.clusterOfClient(inv, as) }
+	}
+	q.asked = func(object verdict.Object) bool {
+		return slices.Contains(all, objectRef{strings.ToLower(object.Kind), object.Name})
 	}
 	if kind, name, _ := strings.Cut(q.as, "/"); strings.EqualFold(kind, "kafkauser") {
-		q.user = name
+		q.User = name
 	}
 	return all
 }
@@ -221,4 +227,16 @@ func (q *canIOptions) finish(result canIResult) error {
 		return app.Exit(app.ExitFindings, nil)
 	}
 	return nil
+}
+
+// settleAnswer returns an error if the answer of can-i depends on uncertain ACLs.
+func (q *canIOptions) settleAnswer(all *inventory.Set, principal string, request access.Request) error {
+	who := access.Requester{Principal: principal, Host: q.host}
+	if q.host == "" && all.Proxied {
+		who.Host = pods.ProxyAddress
+	}
+	return all.Settle(func(variant *inventory.Set) string {
+		index := variant.Index()
+		return fmt.Sprint(access.Allowed(index.Checks(who, request)), who.Host == "" && index.DecidingHost(principal, request) != "")
+	})
 }

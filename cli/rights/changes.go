@@ -2,11 +2,10 @@ package rights
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/report"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 )
 
 // changeJSON is one item of the JSON output of who-can --all and acl diff: a group of principals
@@ -92,7 +91,7 @@ func (r *aclOptions) writeChanges(changes []access.Change, asJSON, whole bool) e
 }
 
 func (r *aclOptions) printChange(change access.Change, from addresses, whole bool) error {
-	style, who := r.OutputStyle(), abbreviate(change.Principals)
+	style, who := r.OutputStyle(), inventory.Abbreviate(change.Principals)
 	if where := from.String(); where != "" {
 		who += ", " + where
 	}
@@ -125,7 +124,7 @@ func permissionRows(one access.Permission, whole bool) (rows [][]string) {
 		for i := range but {
 			but[i] = one.But[i].String()
 		}
-		on += ", except " + abbreviate(but)
+		on += ", except " + inventory.Abbreviate(but)
 	}
 	add := func(mark string, operations access.Operations) {
 		switch {
@@ -153,15 +152,4 @@ func operationsOn(on access.Pattern, operations access.Operations) string {
 		return access.All.String()
 	}
 	return operations.String()
-}
-
-// maxNames is the maximum number of names on one line.
-const maxNames = 5
-
-// abbreviate joins names, replacing the excess with a count.
-func abbreviate(names []string) string {
-	if len(names) <= maxNames {
-		return strings.Join(names, ", ")
-	}
-	return strings.Join(names[:maxNames-1], ", ") + " and " + report.Count(len(names)-maxNames+1, "other")
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 )
 
 // Output formats for ACLs.
@@ -73,7 +74,7 @@ Exit codes:
 			if err != nil {
 				return err
 			}
-			return w.write(all.index().Bindings())
+			return w.write(all.Index().Bindings())
 		}),
 	}
 	w.clusterFlags(command)
@@ -85,7 +86,7 @@ Exit codes:
 
 // write prints sorted ACLs. It prints nothing if the format would lose a Deny ACL.
 func (w *aclWriter) write(bindings []access.Binding) error {
-	if w.form == asKafkaUsers && w.cluster == "" {
+	if w.form == asKafkaUsers && w.Cluster == "" {
 		return errors.New("specify the Kafka resource for the KafkaUsers with --cluster")
 	}
 	// A receipt belongs to the cluster that it was read from.
@@ -112,13 +113,13 @@ func (w *aclWriter) write(bindings []access.Binding) error {
 
 // text returns the formatted ACLs, and those that the format cannot express.
 func (w *aclWriter) text(bindings []access.Binding) (text string, rest []access.Binding) {
-	namespace, name, found := strings.Cut(w.cluster, "/")
+	namespace, name, found := strings.Cut(w.Cluster, "/")
 	if !found {
-		namespace, name = "", w.cluster
+		namespace, name = "", w.Cluster
 	}
 	switch w.form {
 	case asRoles:
-		return access.Roles(bindings, namespace, cmp.Or(w.trustDomain, defaultTrustDomain)), nil
+		return access.Roles(bindings, namespace, cmp.Or(w.TrustDomain, inventory.DefaultTrustDomain)), nil
 	case asKafkaUsers:
 		return access.KafkaUsers(bindings, namespace, name)
 	case asCommands:

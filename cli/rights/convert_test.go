@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 )
 
 // readBack parses ACLs as the commands do.
@@ -24,11 +25,11 @@ func readBack(t *testing.T, text string) []access.Binding {
 		t.Fatal(err)
 	}
 	a := &app.App{Stderr: &app.Screen{Writer: io.Discard}, Stdout: &app.Screen{Writer: io.Discard}, ContextRead: map[string]*document.File{}, Warned: map[string]bool{}}
-	all, err := (&aclOptions{App: a, trustDomain: "cluster.local"}).read(t.Context(), []string{file}, false)
+	all, err := (&aclOptions{App: a, Selection: inventory.Selection{TrustDomain: "cluster.local"}}).read(t.Context(), []string{file}, false)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
-	return all.index().Bindings()
+	return all.Index().Bindings()
 }
 
 // inJob returns a Job manifest that runs the commands.
@@ -54,7 +55,7 @@ func TestConvertRoundTrip(t *testing.T) {
 			}
 			for _, form := range []string{asList, asCommands, asKafkaUsers, asRoles} {
 				w := &aclWriter{form: form}
-				w.cluster, w.trustDomain = "events", "cluster.local"
+				w.Cluster, w.TrustDomain = "events", "cluster.local"
 				text, rest := w.text(listed)
 				if form == asCommands {
 					text = inJob(t, text)

@@ -12,8 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/objects"
-	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -38,24 +38,24 @@ func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) 
 }
 
 // compare prints the differences. It reports none only if nothing that is unknown could be one.
-func (r *aclOptions) compare(before, after *aclSet, asJSON bool) error {
-	if before.open() != after.open() && before.configured && after.configured {
+func (r *aclOptions) compare(before, after *inventory.Set, asJSON bool) error {
+	if before.Open() != after.Open() && before.Configured && after.Configured {
 		return r.reportSwitch(before, after, asJSON)
 	}
-	if (before.undecided != nil || after.undecided != nil) && !r.aclsOnly {
-		return fmt.Errorf("%w, or pass --acls-only", cmp.Or(after.undecided, before.undecided))
+	if (before.Undecided != nil || after.Undecided != nil) && !r.ACLsOnly {
+		return fmt.Errorf("%w, or pass --acls-only", cmp.Or(after.Undecided, before.Undecided))
 	}
 	unknown := r.incomparable(before, after)
-	if !before.configured {
-		before.config = after.config
-	} else if !after.configured {
-		after.config = before.config
+	if !before.Configured {
+		before.Config = after.Config
+	} else if !after.Configured {
+		after.Config = before.Config
 	}
 	unknown = append(unknown, r.alignSupport(before, after)...)
-	changes := access.Compare(before.index(), after.index())
+	changes := access.Compare(before.Index(), after.Index())
 	settings := changedSettings(before, after)
 	if len(changes)+len(settings) == 0 && len(unknown) > 0 {
-		return errors.Join(append(limited(unknown), errors.New("the ACLs that could be read give the same permissions, but other differences cannot be ruled out"))...)
+		return errors.Join(append(inventory.Limited(unknown), errors.New("the ACLs that could be read give the same permissions, but other differences cannot be ruled out"))...)
 	}
 	if err := r.writeChanges(changes, asJSON, false); err != nil {
 		return err
@@ -63,7 +63,7 @@ func (r *aclOptions) compare(before, after *aclSet, asJSON bool) error {
 	if len(changes)+len(settings) == 0 {
 		return nil
 	}
-	for _, note := range slices.Concat(settings, limited(slices.DeleteFunc(unknown, isPrinted)), limited(retained(before, after))) {
+	for _, note := range slices.Concat(settings, inventory.Limited(slices.DeleteFunc(unknown, isPrinted)), inventory.Limited(retained(before, after))) {
 		r.Warn(note)
 	}
 	return app.Exit(app.ExitFindings, nil)
@@ -71,39 +71,36 @@ func (r *aclOptions) compare(before, after *aclSet, asJSON bool) error {
 
 // alignSupport gives a side that does not show whether partition ACLs are on the support of the
 // other, and prints what qualifies the grants that differ. It returns what may differ unseen.
-func (r *aclOptions) alignSupport(before, after *aclSet) (reasons []error) {
-	for _, sides := range [][2]*aclSet{{before, after}, {after, before}} {
+func (r *aclOptions) alignSupport(before, after *inventory.Set) (reasons []error) {
+	for _, sides := range [][2]*inventory.Set{{before, after}, {after, before}} {
 		switch one, other := sides[0], sides[1]; {
-		case one.partitions.known():
-		case !one.described && (other.partitions.on || one.partitions.why == ""):
-			one.partitions = other.partitions
-		case one.hasPartitionGrants() && other.described && one.partitions != other.partitions:
-			reasons = append(reasons, one.partitions.doubt())
+		case one.Partitions.Known():
+		case !one.Described && (other.Partitions.On || one.Partitions.Why == ""):
+			one.Partitions = other.Partitions
+		case one.HasPartitionGrants() && other.Described && one.Partitions != other.Partitions:
+			reasons = append(reasons, one.Partitions.Doubt())
 		}
 	}
-	switched := before.partitions.answer() != after.partitions.answer() && after.hasPartitionGrants()
-	if reasons == nil && (switched || touchesGrants(before.bindings, after.bindings)) {
-		r.warnOfSupport(after.partitions)
+	switched := before.Partitions.Answer() != after.Partitions.Answer() && after.HasPartitionGrants()
+	if reasons == nil && (switched || touchesGrants(before.Bindings, after.Bindings)) {
+		r.warnOfSupport(after.Partitions)
 	}
 	return reasons
 }
 
-// open reports whether the brokers have no authorizer.
-func (g *aclSet) open() bool { return errors.Is(g.undecided, pods.ErrNoAuthorizer) }
-
 // reportSwitch prints the effect of turning authorization on or off.
-func (r *aclOptions) reportSwitch(before, after *aclSet, asJSON bool) error {
+func (r *aclOptions) reportSwitch(before, after *inventory.Set, asJSON bool) error {
 	everything := access.New(nil, access.Config{AllowIfNone: true})
 	note := errors.New("authorization is turned off: without an authorizer, every client may do everything")
 	var changes []access.Change
-	if before.open() {
+	if before.Open() {
 		note = errors.New("authorization is turned on: until now, every client could do everything")
 	}
 	switch {
-	case before.undecided == nil:
-		changes = access.Compare(before.index(), everything)
-	case after.undecided == nil:
-		changes = access.Compare(everything, after.index())
+	case before.Undecided == nil:
+		changes = access.Compare(before.Index(), everything)
+	case after.Undecided == nil:
+		changes = access.Compare(everything, after.Index())
 	}
 	if err := r.writeChanges(changes, asJSON, false); err != nil {
 		return err
@@ -113,26 +110,26 @@ func (r *aclOptions) reportSwitch(before, after *aclSet, asJSON bool) error {
 }
 
 // changedSettings lists the authorizer settings that differ, whether or not a permission changes yet.
-func changedSettings(before, after *aclSet) (notes []error) {
-	if !before.configured || !after.configured {
+func changedSettings(before, after *inventory.Set) (notes []error) {
+	if !before.Configured || !after.Configured {
 		return nil
 	}
-	if was, is := before.authorizer, after.authorizer; was != is && was != "" && is != "" {
+	if was, is := before.Authorizer, after.Authorizer; was != is && was != "" && is != "" {
 		notes = append(notes, fmt.Errorf("the authorizer changes from %s to %s", was, is))
 	}
-	if was, is := before.partitions, after.partitions; was.off && is.on {
+	if was, is := before.Partitions, after.Partitions; was.Off && is.On {
 		notes = append(notes, errors.New("partition ACLs are turned on"))
-	} else if was.on && is.off {
+	} else if was.On && is.Off {
 		notes = append(notes, errors.New("partition ACLs are turned off"))
 	}
-	if len(before.unseen)+len(after.unseen) > 0 {
+	if len(before.Unseen)+len(after.Unseen) > 0 {
 		return notes
 	}
-	if before.config.AllowIfNone != after.config.AllowIfNone {
-		notes = append(notes, fmt.Errorf("allow.everyone.if.no.acl.found changes to %t", after.config.AllowIfNone))
+	if before.Config.AllowIfNone != after.Config.AllowIfNone {
+		notes = append(notes, fmt.Errorf("allow.everyone.if.no.acl.found changes to %t", after.Config.AllowIfNone))
 	}
-	if changed := difference(before.config.SuperUsers, after.config.SuperUsers); len(changed) > 0 {
-		notes = append(notes, fmt.Errorf("super.users changes for %s", abbreviate(changed)))
+	if changed := difference(before.Config.SuperUsers, after.Config.SuperUsers); len(changed) > 0 {
+		notes = append(notes, fmt.Errorf("super.users changes for %s", inventory.Abbreviate(changed)))
 	}
 	return notes
 }
@@ -154,77 +151,63 @@ var errDoubts = errors.New("the ACLs in force may differ from those that were re
 func isPrinted(err error) bool { return errors.Is(err, errDoubts) }
 
 // incomparable lists what may differ between two sets although their ACLs do not.
-func (r *aclOptions) incomparable(before, after *aclSet) (reasons []error) {
-	if len(before.doubts)+len(after.doubts) > 0 {
+func (r *aclOptions) incomparable(before, after *inventory.Set) (reasons []error) {
+	if len(before.Doubts)+len(after.Doubts) > 0 {
 		reasons = append(reasons, errDoubts)
 	}
-	if before.declared && after.declared {
-		for _, removal := range difference(before.removalTexts(), after.removalTexts()) {
+	if before.Declared && after.Declared {
+		for _, removal := range difference(before.RemovalTexts(), after.RemovalTexts()) {
 			reasons = append(reasons, fmt.Errorf("only one side removes %s, which the brokers may have although no object declares it", removal))
 		}
 	}
-	if r.aclsOnly {
+	if r.ACLsOnly {
 		return reasons
 	}
 	const skip = "; pass --acls-only to compare the ACLs alone"
 	var settings []error
-	if before.described || after.described {
-		settings = slices.CompactFunc(slices.Concat(before.unseen, after.unseen), func(a, b error) bool { return a.Error() == b.Error() })
+	if before.Described || after.Described {
+		settings = slices.CompactFunc(slices.Concat(before.Unseen, after.Unseen), func(a, b error) bool { return a.Error() == b.Error() })
 	}
-	if before.described && !after.configured || after.described && !before.configured {
+	if before.Described && !after.Configured || after.Described && !before.Configured {
 		settings = append(settings, errors.New("only one side has the brokers' config, so the authorizer and super.users cannot be compared"+skip))
 	}
-	if !before.declared || !after.declared {
+	if !before.Declared || !after.Declared {
 		// A listing never has these settings, so comparing with one is a question about the ACLs.
-		for _, unknown := range limited(settings) {
+		for _, unknown := range inventory.Limited(settings) {
 			r.Warn(unknown)
 		}
 		return reasons
 	}
 	reasons = append(reasons, settings...)
-	if before.cluster != after.cluster && before.cluster != "" && after.cluster != "" {
-		reasons = append(reasons, fmt.Errorf("the ACLs are for different Kafka clusters, %s and %s%s", before.cluster, after.cluster, skip))
+	if before.Cluster != after.Cluster && before.Cluster != "" && after.Cluster != "" {
+		reasons = append(reasons, fmt.Errorf("the ACLs are for different Kafka clusters, %s and %s%s", before.Cluster, after.Cluster, skip))
 	}
-	if changed := difference(before.inventory.tree.Namespaces, after.inventory.tree.Namespaces); len(changed) > 0 {
-		reasons = append(reasons, fmt.Errorf("the kustomizations set different namespaces (%s); render them with -k", abbreviate(changed)))
+	if changed := difference(before.Inventory.Tree.Namespaces, after.Inventory.Tree.Namespaces); len(changed) > 0 {
+		reasons = append(reasons, fmt.Errorf("the kustomizations set different namespaces (%s); render them with -k", inventory.Abbreviate(changed)))
 	}
-	if changed := difference(before.inventory.settings, after.inventory.settings); len(changed) > 0 {
+	if changed := difference(before.Inventory.Settings, after.Inventory.Settings); len(changed) > 0 {
 		reasons = append(reasons, fmt.Errorf("only one side has %.120q, and no broker is seen to use it%s", changed[0], skip))
 	}
 	return reasons
 }
 
-func (g *aclSet) removals() (all []aclsource.Removal) {
-	for _, object := range g.objects {
-		all = append(all, object.Conditions.Removals...)
-	}
-	return all
-}
-
-func (g *aclSet) removalTexts() (texts []string) {
-	for _, removal := range g.removals() {
-		texts = append(texts, removal.String())
-	}
-	return texts
-}
-
 // retained explains which of the ACLs that are no longer declared stay on the brokers.
-func retained(before, after *aclSet) (notes []error) {
-	if !after.declared {
+func retained(before, after *inventory.Set) (notes []error) {
+	if !after.Declared {
 		return nil
 	}
-	dropped, removals := map[access.Binding]bool{}, after.removals()
-	for _, b := range without(before.bindings, after.bindings) {
+	dropped, removals := map[access.Binding]bool{}, after.Removals()
+	for _, b := range inventory.Without(before.Bindings, after.Bindings) {
 		dropped[b] = !slices.ContainsFunc(removals, func(removal aclsource.Removal) bool { return removal.Matches(b) })
 	}
-	for _, object := range before.objects {
+	for _, object := range before.Objects {
 		i := slices.IndexFunc(object.ACLs, func(b access.Binding) bool { return dropped[b] })
 		if i < 0 {
 			continue
 		}
 		group, _, _ := strings.Cut(object.Object.APIVersion, "/")
 		switch {
-		case group == surroundings.KoperatorUser.Group && slices.ContainsFunc(after.objects, func(other *objects.ACLSource) bool { return other.Object == object.Object }):
+		case group == surroundings.KoperatorUser.Group && slices.ContainsFunc(after.Objects, func(other *objects.ACLSource) bool { return other.Object == object.Object }):
 			notes = append(notes, fmt.Errorf("%s: Koperator does not delete the ACLs of a removed grant, so %s until you remove that ACL from the brokers", object.Object, object.ACLs[i]))
 		case object.Principal == "" && object.Conditions.Member == "" && !object.Conditions.Reconciled:
 			notes = append(notes, fmt.Errorf("%s: dropping a kafka-acls command does not undo it, so %s until you remove that ACL from the brokers", object.Object, object.ACLs[i]))

@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/learn"
 )
 
@@ -54,18 +55,18 @@ Exit codes:
 		RunE: app.Running(l.run),
 	}
 	flags := command.Flags()
-	flags.StringVar(&l.cluster, "cluster", "", "`NAMESPACE/NAME` of the Kafka cluster, for Roles and KafkaUsers")
-	flags.StringVar(&l.superUsers, "super-users", "", "principals to leave out, as in super.users: `PRINCIPAL;...`")
+	flags.StringVar(&l.Cluster, "cluster", "", "`NAMESPACE/NAME` of the Kafka cluster, for Roles and KafkaUsers")
+	flags.StringVar(&l.SuperUsers, "super-users", "", "principals to leave out, as in super.users: `PRINCIPAL;...`")
 	flags.StringArrayVar(&l.prefixes, "prefix", nil, "grant a prefix instead of the names that start with it: `TYPE:PREFIX` (repeatable)")
 	flags.BoolVar(&l.options.Denied, "include-denied", false, "also grant requests that were denied for lack of an ACL")
 	flags.BoolVar(&l.options.Lookups, "include-lookups", false, "also grant Describe on topics seen only in Metadata")
-	flags.StringVar(&l.trustDomain, "trust-domain", defaultTrustDomain, "mesh trust `DOMAIN` whose principals become service accounts in Roles")
+	flags.StringVar(&l.TrustDomain, "trust-domain", inventory.DefaultTrustDomain, "mesh trust `DOMAIN` whose principals become service accounts in Roles")
 	l.formFlag(command, asRoles, asList, asCommands, asKafkaUsers)
 	return command
 }
 
 func (l *learnOptions) run(ctx context.Context, names []string) (err error) {
-	if l.options.SuperUsers, err = access.SuperUsers(l.superUsers); err != nil {
+	if l.options.SuperUsers, err = access.SuperUsers(l.SuperUsers); err != nil {
 		return fmt.Errorf("--super-users: %w", err)
 	}
 	for _, text := range l.prefixes {

@@ -33,11 +33,11 @@ func (r *aclOptions) findBrokers(ctx context.Context) error {
 			settings = installed
 		}
 	}
-	chosen, err := live.Choose(ctx, config, workload.By(settings.Catalogue()), live.Choice{Name: r.cluster, Namespace: r.Namespace, Preferred: r.brokers.preferred})
+	chosen, err := live.Choose(ctx, config, workload.By(settings.Catalogue()), live.Choice{Name: r.Cluster, Namespace: r.Namespace, Preferred: r.brokers.preferred})
 	if err != nil {
 		return err
 	}
-	r.brokers.chosen, r.brokersNamespace, r.brokersNaming = chosen, chosen.Namespace, chosen.Naming()
+	r.brokers.chosen, r.BrokersNamespace, r.BrokersNaming = chosen, chosen.Namespace, chosen.Naming()
 	return nil
 }
 

@@ -12,6 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -34,7 +36,7 @@ func parseRef(text string) (n objectRef, ok bool) {
 
 // loadCluster reads the ACL sources, the running brokers and the wanted workloads from the
 // Kubernetes cluster.
-func (inv *inventory) loadCluster(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, wanted ...objectRef) error {
+func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, connection *cluster.ConnectionFlags, wanted ...objectRef) error {
 	if len(a.ContextFiles) > 0 {
 		return errors.New("--context-file can only be used with manifests, not when reading from the cluster")
 	}
@@ -43,7 +45,7 @@ func (inv *inventory) loadCluster(ctx context.Context, a *app.App, connection *c
 		return err
 	}
 	p := pipeline.New(config, surroundings.WithSettings(live, config.Mesh))
-	inv.useServices(ctx, live)
+	inv.UseServices(ctx, live)
 	kinds := slices.Clone(objects.Granters)
 	for _, one := range wanted {
 		if isOperatorClient(one.kind) {
@@ -51,30 +53,38 @@ func (inv *inventory) loadCluster(ctx context.Context, a *app.App, connection *c
 		}
 	}
 	var problems []error
+	var resources []pipeline.Request
 	for _, kind := range kinds {
 		found, err := live.ObjectsOf(ctx, kind)
 		problems = append(problems, err)
 		for _, object := range found {
-			problems = append(problems, inv.add(ctx, p, pipeline.Request{Root: object.Root, SkipMutators: true}, true))
+			request := pipeline.Request{Root: object.Root, SkipMutators: true}
+			problems = append(problems, addObject(ctx, inv, p, request, true))
+			if kind == surroundings.StrimziKafka {
+				resources = append(resources, request)
+			}
 		}
 	}
-	inv.loadRoles(ctx, live, config.Roles.Namespaces)
+	loadRoles(ctx, inv, live, config.Roles.Namespaces)
 	pods, err := live.Running(ctx)
 	problems = append(problems, err)
 	for _, pod := range pods {
-		problems = append(problems, inv.add(ctx, p, pod, true))
+		problems = append(problems, addObject(ctx, inv, p, pod, true))
 	}
-	inv.dropDuplicateListeners()
+	inv.DropDuplicateListeners()
+	inv.Rejection = traceRejection(ctx, func() (*pipeline.Network, error) {
+		return p.Network(ctx, slices.Concat(resources, pods), nil, pipeline.Running)
+	})
 	for _, one := range wanted {
-		problems = append(problems, inv.addRunningClient(ctx, p, live, pods, one))
+		problems = append(problems, addRunningClient(ctx, inv, p, live, pods, one))
 	}
 	return errors.Join(problems...)
 }
 
 // addRunningClient adds the named pod, or the newest pod of the named workload, as a client.
-func (inv *inventory) addRunningClient(ctx context.Context, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, wanted objectRef) error {
+func addRunningClient(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, wanted objectRef) error {
 	if kind := clientKind(wanted.kind); kind.Name != "" {
-		return inv.addStrimziClients(ctx, p, live, running, kind, wanted.name)
+		return addStrimziClients(ctx, inv, p, live, running, kind, wanted.name)
 	}
 	if wanted.kind == "pod" {
 		all, err := live.ObjectsOf(ctx, surroundings.Kind{Name: "Pod"})
@@ -97,7 +107,7 @@ func (inv *inventory) addRunningClient(ctx context.Context, p *pipeline.Pipeline
 		if client := p.Client(ctx, pod); client != nil {
 			client.AsItRuns()
 			client.Object = object
-			inv.clients = append(inv.clients, client)
+			inv.Clients = append(inv.Clients, client)
 		}
 	}
 	return nil
@@ -116,7 +126,7 @@ func clientKind(name string) surroundings.Kind {
 
 // addStrimziClients adds the clients that Strimzi runs for the resources with the given kind and
 // name.
-func (inv *inventory) addStrimziClients(ctx context.Context, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, kind surroundings.Kind, name string) error {
+func addStrimziClients(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, kind surroundings.Kind, name string) error {
 	resources, err := live.ObjectsOf(ctx, kind)
 	for _, resource := range resources {
 		client := p.Client(ctx, pipeline.Request{Root: resource.Root})
@@ -131,17 +141,17 @@ func (inv *inventory) addStrimziClients(ctx context.Context, p *pipeline.Pipelin
 				client.Object = model.Object
 			}
 		}
-		inv.clients = append(inv.clients, client)
+		inv.Clients = append(inv.Clients, client)
 	}
 	return err
 }
 
-// only drops the clients outside namespace, if it is set. It fails if a wanted workload is then
+// keepWanted drops the clients outside namespace, if it is set. It fails if a wanted workload is then
 // missing.
-func (inv *inventory) only(all []objectRef, namespace string) error {
-	inv.clients = slices.DeleteFunc(inv.clients, func(client *pipeline.Client) bool { return namespace != "" && client.Object.Namespace != namespace })
+func keepWanted(inv *inventory.Inventory, all []objectRef, namespace string) error {
+	inv.Clients = slices.DeleteFunc(inv.Clients, func(client *pipeline.Client) bool { return namespace != "" && client.Object.Namespace != namespace })
 	for _, one := range all {
-		if !slices.ContainsFunc(inv.clients, func(client *pipeline.Client) bool {
+		if !slices.ContainsFunc(inv.Clients, func(client *pipeline.Client) bool {
 			return client.Object.Name == one.name && strings.EqualFold(client.Object.Kind, one.kind)
 		}) {
 			return fmt.Errorf("%s has no running pods", one)
@@ -151,26 +161,43 @@ func (inv *inventory) only(all []objectRef, namespace string) error {
 }
 
 // loadFromCluster reads the ACLs from the objects in the Kubernetes cluster.
-func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectRef) (*aclSet, error) {
-	all := &aclSet{inventory: &inventory{}}
-	if err := all.inventory.loadCluster(ctx, r.App, &r.connection, wanted...); err != nil {
+func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectRef) (*inventory.Set, error) {
+	all := &inventory.Set{Inventory: &inventory.Inventory{}}
+	if err := loadCluster(ctx, all.Inventory, r.App, &r.connection, wanted...); err != nil {
 		return nil, fmt.Errorf("%w; to read the ACLs from another source, use --acls or --bootstrap", err)
 	}
-	if err := errors.Join(r.choose(all), r.addRoles(all)); err != nil {
+	if err := errors.Join(r.selected().Choose(all), r.selected().AddRoles(all)); err != nil {
 		return nil, err
 	}
 	switch {
-	case all.undecided != nil:
-	case all.managed:
-		if slices.ContainsFunc(all.inventory.brokers, func(one *brokerConfig) bool {
-			return r.matchesCluster(one.Cluster) && one.UserOperator != nil && one.UserOperator.SparesWildcard != mesh.No
+	case all.Undecided != nil:
+	case all.Managed:
+		if slices.ContainsFunc(all.Inventory.Brokers, func(one *inventory.BrokerConfig) bool {
+			return r.MatchesCluster(one.Cluster) && one.UserOperator != nil && one.UserOperator.SparesWildcard != mesh.No
 		}) {
-			all.doubts = append(all.doubts, errors.New("before Strimzi 0.48, the User Operator keeps manually created ACLs of User:* and User:ANONYMOUS; use --live or --bootstrap to include them"))
+			all.Doubts = append(all.Doubts, errors.New("before Strimzi 0.48, the User Operator keeps manually created ACLs of User:* and User:ANONYMOUS; use --live or --bootstrap to include them"))
 		}
-	case len(all.objects)+len(all.bindings) == 0:
+	case len(all.Objects)+len(all.Bindings) == 0:
 		return nil, errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with --acls, or query a broker with --bootstrap")
 	default:
-		all.doubts = append(all.doubts, errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))
+		all.Doubts = append(all.Doubts, errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))
 	}
-	return all, cmp.Or(all.undecided, r.finish(all))
+	return all, cmp.Or(all.Undecided, r.selected().Finish(all))
+}
+
+// loadRoles reads the Roles and RoleBindings of the Kubernetes cluster.
+func loadRoles(ctx context.Context, inv *inventory.Inventory, live *audit.Cluster, namespaces []string) {
+	inv.Roles = inventory.RoleSource{KafkaNamespaces: namespaces, Live: true}
+	for _, kind := range []surroundings.Kind{kafkaroles.RoleKind, kafkaroles.BindingKind} {
+		objects, err := live.ObjectsOf(ctx, kind)
+		for _, object := range objects {
+			inv.Roles.Add(nil, object.Root, "")
+		}
+		if err != nil {
+			inv.Roles.Unread = []error{fmt.Errorf("the ACLs that Roles declare are unknown: %w; use --live to read the brokers' ACLs", err)}
+		}
+		if err != nil || len(inv.Roles.Roles) == 0 {
+			return
+		}
+	}
 }

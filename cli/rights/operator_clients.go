@@ -1,20 +1,13 @@
 package rights
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
 )
-
-// operatorClient is a Kafka client defined by an operator's resource.
-type operatorClient struct {
-	object verdict.Object
-	*operators.Client
-}
 
 // operatorClientKinds maps the lowercase names of those resources to their kinds.
 var operatorClientKinds = map[string]surroundings.Kind{
@@ -23,26 +16,18 @@ var operatorClientKinds = map[string]surroundings.Kind{
 
 func isOperatorClient(kind string) bool { return operatorClientKinds[strings.ToLower(kind)].Name != "" }
 
-// addOperatorClient records the client defined by a resource. A nil client is ignored.
-func (inv *inventory) addOperatorClient(client *operators.Client, object verdict.Object, namespace string) {
-	if client != nil {
-		object.Namespace = cmp.Or(object.Namespace, namespace)
-		inv.operatorClients = append(inv.operatorClients, operatorClient{object, client})
-	}
-}
-
 // findOperatorClient returns the resource with the given kind and name. It fails unless there is
 // exactly one.
-func (q *canIOptions) findOperatorClient(inv *inventory, kind, name string) (found *operatorClient, err error) {
-	for i := range inv.operatorClients {
-		object := inv.operatorClients[i].object
+func (q *canIOptions) findOperatorClient(inv *inventory.Inventory, kind, name string) (found *inventory.OperatorClient, err error) {
+	for i := range inv.OperatorClients {
+		object := inv.OperatorClients[i].Name
 		if !strings.EqualFold(object.Kind, kind) || object.Name != name || q.Namespace != "" && object.Namespace != q.Namespace {
 			continue
 		}
 		if found != nil {
 			return nil, ambiguousError(kind, name)
 		}
-		found = &inv.operatorClients[i]
+		found = &inv.OperatorClients[i]
 	}
 	if found == nil {
 		return nil, notFoundError(kind, name)
@@ -60,8 +45,8 @@ func notFoundError(kind, name string) error {
 
 // operatorClientPrincipal returns the principal of an operator-defined client in the selected Kafka
 // cluster.
-func (q *canIOptions) operatorClientPrincipal(all *aclSet, kind, name string) (string, error) {
-	found, err := q.findOperatorClient(all.inventory, kind, name)
+func (q *canIOptions) operatorClientPrincipal(all *inventory.Set, kind, name string) (string, error) {
+	found, err := q.findOperatorClient(all.Inventory, kind, name)
 	if err != nil {
 		return "", err
 	}
@@ -73,20 +58,20 @@ func (q *canIOptions) operatorClientPrincipal(all *aclSet, kind, name string) (s
 	case secret != "":
 		return q.kafkaUser(all, secret)
 	default:
-		return q.unauthenticated(all.inventory, found)
+		return q.unauthenticated(all.Inventory, found)
 	}
 }
 
 // unauthenticated returns the principal of a client without credentials, which depends on the
 // listener.
-func (q *canIOptions) unauthenticated(inv *inventory, found *operatorClient) (string, error) {
+func (q *canIOptions) unauthenticated(inv *inventory.Inventory, found *inventory.OperatorClient) (string, error) {
 	at := *q
 	if first, _, _ := strings.Cut(found.Bootstrap(q.alias), ","); q.to.Host == "" && at.to.Set(strings.TrimSpace(first)) != nil {
-		return "", fmt.Errorf("%s has neither credentials nor bootstrap servers for this cluster; specify its principal with --principal, or MirrorMaker's cluster with --alias", found.object)
+		return "", fmt.Errorf("%s has neither credentials nor bootstrap servers for this cluster; specify its principal with --principal, or MirrorMaker's cluster with --alias", found.Name)
 	}
-	principal, err := at.workload(inv, found.object.Kind, found.object.Name)
+	principal, err := at.workload(inv, found.Name.Kind, found.Name.Name)
 	if err != nil {
-		return "", fmt.Errorf("%s has no credentials, so the listener decides its principal; --principal overrides it: %w", found.object, err)
+		return "", fmt.Errorf("%s has no credentials, so the listener decides its principal; --principal overrides it: %w", found.Name, err)
 	}
 	q.withoutMesh = at.withoutMesh
 	return principal, nil

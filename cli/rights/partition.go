@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 )
 
 // partitionNumber is the value of --partition, or empty.
@@ -83,16 +84,16 @@ func checkWholeTopics(client *access.Client) error {
 }
 
 // onlyPartitions describes the partitions that grants allow, for the reason of a denial on the topic.
-func onlyPartitions(numbers []int32, support partitionSupport) string {
+func onlyPartitions(numbers []int32, support inventory.PartitionSupport) string {
 	texts := make([]string, len(numbers))
 	for i, number := range numbers {
 		texts[i] = strconv.Itoa(int(number))
 	}
-	text := "only partition " + abbreviate(texts)
+	text := "only partition " + inventory.Abbreviate(texts)
 	if len(numbers) > 1 {
-		text = "only partitions " + abbreviate(texts)
+		text = "only partitions " + inventory.Abbreviate(texts)
 	}
-	if !support.on {
+	if !support.On {
 		text += ifPartitionACLs
 	}
 	return text
@@ -100,46 +101,32 @@ func onlyPartitions(numbers []int32, support partitionSupport) string {
 
 const ifPartitionACLs = ", if partition ACLs are on"
 
-// restsOnGrant reports whether only a partition grant allows an operation.
-func restsOnGrant(need access.Requirement, decision access.Decision) bool {
-	return decision.Allowed && decision.Through == 0 && decision.By != nil && need.MeansPartition() && decision.By.MeansPartition()
-}
-
-// hasGrantFor reports whether a partition grant concerns a need, for one principal or, if that is
-// empty, for any.
-func (g *aclSet) hasGrantFor(need access.Requirement, principal string) bool {
-	return need.Operation&access.PartitionOperations != 0 && slices.ContainsFunc(g.bindings, func(b access.Binding) bool {
-		return isPartitionGrant(b) && need.Covers(b.Pattern) && (need.Operation == access.Describe || b.Operation&(need.Operation|access.All) != 0) &&
-			(principal == "" || b.Principal == principal || b.Principal == access.Everybody)
-	})
-}
-
 // qualify adds what partition grants mean for the result of can-i. It returns an error instead of a
 // yes that holds only if the brokers have partition ACLs on, or if a consumer opens no fetch session.
-func (q *canIOptions) qualify(result *canIResult, all *aclSet, index *access.Index, request access.Request, checks []access.Check) error {
+func (q *canIOptions) qualify(result *canIResult, all *inventory.Set, index *access.Index, request access.Request, checks []access.Check) error {
 	ignored, reads := false, false
 	for i, check := range checks {
 		because := &result.Because[i]
-		switch rests := restsOnGrant(check.Requirement, check.Decision); {
-		case rests && !all.partitions.on && result.Answer == yes:
-			return fmt.Errorf("only a grant on %s allows %s, and Sluice %w", check.Pattern, check.Operation, all.partitions.doubt())
-		case rests && !all.partitions.on:
+		switch rests := inventory.RestsOnGrant(check.Requirement, check.Decision); {
+		case rests && !all.Partitions.On && result.Answer == yes:
+			return fmt.Errorf("only a grant on %s allows %s, and Sluice %w", check.Pattern, check.Operation, all.Partitions.Doubt())
+		case rests && !all.Partitions.On:
 			because.Reason += ifPartitionACLs
 		case rests:
 			reads = reads || check.Operation == access.Read
 		case check.Allowed:
-		case all.partitions.off:
-			if check.By == nil && all.hasGrantFor(check.Requirement, result.Principal) {
+		case all.Partitions.Off:
+			if check.By == nil && all.HasGrantFor(check.Requirement, result.Principal) {
 				because.Reason, ignored = "only a partition grant, and partition ACLs are off", true
 			}
 		default:
 			if because.Partitions = index.GrantedPartitions(check.Requirement)(result.Principal); because.Partitions != nil {
-				because.Reason = onlyPartitions(because.Partitions, all.partitions)
+				because.Reason = onlyPartitions(because.Partitions, all.Partitions)
 			}
 		}
 	}
 	if ignored {
-		q.warnOfSupport(all.partitions)
+		q.warnOfSupport(all.Partitions)
 	}
 	if reads && result.Answer == yes {
 		return q.qualifyConsumer(result.Principal, request)
@@ -164,25 +151,13 @@ func (q *canIOptions) qualifyConsumer(principal string, request access.Request) 
 	return nil
 }
 
-// supportStep returns the last step of a fix that relies on partition grants, or "" if the brokers
-// have partition ACLs on or the fix needs none.
-func (g *aclSet) supportStep(checks []access.Check) string {
-	if g.partitions.on || !slices.ContainsFunc(checks, func(check access.Check) bool { return restsOnGrant(check.Requirement, check.Decision) }) {
-		return ""
-	}
-	if g.partitions.off {
-		return "turn on partition ACLs on the brokers"
-	}
-	return "make sure that the brokers have partition ACLs on"
-}
-
 // touchesGrants reports whether an ACL that only one of two sets has is a partition grant, or covers one.
 func touchesGrants(before, after []access.Binding) bool {
-	grants := slices.DeleteFunc(slices.Concat(before, after), func(b access.Binding) bool { return !isPartitionGrant(b) })
+	grants := slices.DeleteFunc(slices.Concat(before, after), func(b access.Binding) bool { return !inventory.IsPartitionGrant(b) })
 	if len(grants) == 0 {
 		return false
 	}
-	changed := slices.DeleteFunc(slices.Concat(without(before, after), without(after, before)), access.Binding.IsReceipt)
+	changed := slices.DeleteFunc(slices.Concat(inventory.Without(before, after), inventory.Without(after, before)), access.Binding.IsReceipt)
 	return slices.ContainsFunc(changed, func(b access.Binding) bool {
 		return slices.ContainsFunc(grants, func(grant access.Binding) bool { return b.Covers(grant.Pattern) })
 	})

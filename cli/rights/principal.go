@@ -12,6 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -84,8 +86,8 @@ type principalJSON struct {
 }
 
 // loadInventory reads files, or the named workloads from the cluster.
-func loadInventory(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, arguments []string) (inv *inventory, problems []error, err error) {
-	inv = &inventory{}
+func loadInventory(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, arguments []string) (inv *inventory.Inventory, problems []error, err error) {
+	inv = &inventory.Inventory{}
 	var wanted []objectRef
 	for _, argument := range arguments {
 		if object, ok := parseRef(argument); ok && !exists(argument) {
@@ -94,10 +96,10 @@ func loadInventory(ctx context.Context, a *app.App, connection *cluster.Connecti
 	}
 	switch len(wanted) {
 	case 0:
-		problems, err = inv.read(ctx, a, a.Inputs(arguments))
+		problems, err = readInventory(ctx, inv, a, a.Inputs(arguments))
 	case len(arguments):
-		if err = inv.loadCluster(ctx, a, connection, wanted...); err == nil {
-			err = inv.only(wanted, a.Namespace)
+		if err = loadCluster(ctx, inv, a, connection, wanted...); err == nil {
+			err = keepWanted(inv, wanted, a.Namespace)
 		}
 	default:
 		err = errors.New("specify either files or workloads in the cluster, not both")
@@ -105,15 +107,15 @@ func loadInventory(ctx context.Context, a *app.App, connection *cluster.Connecti
 	return inv, problems, err
 }
 
-func writePrincipals(a *app.App, inv *inventory, problems []error, to app.Address, asJSON bool) error {
+func writePrincipals(a *app.App, inv *inventory.Inventory, problems []error, to app.Address, asJSON bool) error {
 	outcome := app.Tally{App: a}
 	outcome.Count(problems)
 	var all []principalJSON
-	for _, client := range inv.clients {
-		all = append(all, inv.principals(client, to)...)
+	for _, client := range inv.Clients {
+		all = append(all, principalsOf(inv, client, to)...)
 	}
 	if len(all) == 0 && !outcome.Unusable {
-		return inv.emptyResultError(to)
+		return emptyResultError(inv, to)
 	}
 	list := app.Array{To: a.Stdout, Opening: "[", Closing: "]\n"}
 	var err error
@@ -144,19 +146,22 @@ func writePrincipals(a *app.App, inv *inventory, problems []error, to app.Addres
 	return outcome.Exit()
 }
 
-// principals returns the client's principal on each listener it uses, or only at to if that is set.
+// principalsOf returns the client's principal on each listener it uses, or only at to if that is set.
 // A broker is not listed as its own client.
-func (inv *inventory) principals(client *pipeline.Client, to app.Address) (all []principalJSON) {
-	for _, endpoint := range inv.endpointsOf(client, to) {
-		if endpoint.listener.Brokers == client.Object {
+func principalsOf(inv *inventory.Inventory, client *pipeline.Client, to app.Address) (all []principalJSON) {
+	for _, endpoint := range inv.EndpointsOf(client, links.Address(to)) {
+		if endpoint.Listener.Brokers == client.Object {
 			continue
 		}
-		listener := *endpoint.listener
+		listener := *endpoint.Listener
 		if to.Host != "" {
-			listener.Addresses = []pods.Address{endpoint.to}
+			listener.Addresses = []pods.Address{endpoint.To}
 		}
-		identity := pipeline.Arrive(client, &listener, inv.users())
-		one := principalJSON{client.Object, endpoint.to.String(), endpoint.listener.Listener, identity.Principal, identity.Refused, identity.Because, listener.By == pods.KnownByMesh}
+		identity := identityAt(inv, client, &listener, endpoint)
+		one := principalJSON{
+			Object: client.Object, To: endpoint.To.String(), Listener: listener.Listener,
+			Principal: identity.Principal, Refused: identity.Refused, Because: identity.Because, byMesh: listener.By == pods.KnownByMesh,
+		}
 		// Several StatefulSets may share a Service, and Strimzi pods spell listener names
 		// differently.
 		if !slices.ContainsFunc(all, func(other principalJSON) bool {
@@ -168,12 +173,23 @@ func (inv *inventory) principals(client *pipeline.Client, to app.Address) (all [
 	return all
 }
 
+// identityAt returns a client's identity on a listener, unless its connection is rejected first.
+func identityAt(inv *inventory.Inventory, client *pipeline.Client, listener *pods.ClientListener, to inventory.Endpoint) pipeline.ClientIdentity {
+	identity := pipeline.Arrive(client, listener, inv.Users())
+	if !identity.Refused && inv.Rejection != nil && to.Written.Host != "" {
+		if because, fix := inv.Rejection(client, to); because != "" {
+			return pipeline.ClientIdentity{Refused: true, Because: because, Fix: fix}
+		}
+	}
+	return identity
+}
+
 // emptyResultError explains why no principal was found.
-func (inv *inventory) emptyResultError(to app.Address) error {
+func emptyResultError(inv *inventory.Inventory, to app.Address) error {
 	switch {
-	case len(inv.clients) == 0:
+	case len(inv.Clients) == 0:
 		return errors.New("no workloads found in the manifests")
-	case len(inv.listeners) == 0:
+	case len(inv.Listeners) == 0:
 		return errors.New("no brokers with known listeners found; add their manifests with --context-file")
 	case to.Host != "":
 		return fmt.Errorf("--to: no broker listener found at %s; add the manifests of the brokers and their Service with --context-file", to.String())

@@ -1,6 +1,7 @@
 package rights
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -10,6 +11,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // clientFlags holds the flags that describe what a client does, in addition to its configuration.
@@ -137,7 +142,7 @@ func (q *canIOptions) requestFrom(property func(name string) (value string, know
 }
 
 // requestOf returns the query's explicit request, or derives it from the workload's properties.
-func (q *canIOptions) requestOf(inv *inventory, want query) (access.Request, error) {
+func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, want query) (access.Request, error) {
 	switch {
 	case want.name == "":
 		return want.request, nil
@@ -152,16 +157,21 @@ func (q *canIOptions) requestOf(inv *inventory, want query) (access.Request, err
 	if err != nil {
 		return access.Request{}, err
 	}
+	var own map[string]clientconfig.Property
+	// The catalogue knows how Connect and MirrorMaker are configured.
+	if !slices.ContainsFunc(client.Processes, func(p *workload.Process) bool { return p.Role != catalogue.Client }) {
+		own = clientconfig.NewReader(inv.Services, client.In, client.Object.Namespace).ReadProperties(ctx, client.Pod, nil)
+	}
 	request, unseen, err := q.requestFrom(func(name string) (string, bool) {
 		for _, process := range client.Processes {
 			if setting, ok := process.Property(name); ok && !setting.Known || setting.Value != "" {
 				return setting.Value, setting.Known
 			}
 		}
-		return "", true
+		return own[name].Value, !own[name].Unknown
 	})
 	if len(unseen) > 0 {
-		return request, fmt.Errorf("cannot determine %s of %s; pass its properties file instead", strings.Join(unseen, ", "), client.Object)
+		return request, fmt.Errorf("cannot determine %s of %s; add its ConfigMaps with --context-file, or pass its properties file instead", strings.Join(unseen, ", "), client.Object)
 	}
 	return request, err
 }

@@ -9,7 +9,10 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 )
 
@@ -17,7 +20,7 @@ import (
 var workloadKinds = []string{"pod", "deployment", "statefulset", "daemonset", "replicaset", "job", "cronjob"}
 
 // resolvePrincipal returns the principal selected by --principal or --as.
-func (q *canIOptions) resolvePrincipal(all *aclSet) (string, error) {
+func (q *canIOptions) resolvePrincipal(all *inventory.Set) (string, error) {
 	if q.principal != "" {
 		return q.principal, validatePrincipal(q.principal)
 	}
@@ -35,16 +38,16 @@ func (q *canIOptions) resolvePrincipal(all *aclSet) (string, error) {
 	if as, ok := parseRef(q.as); ok {
 		kind, principalOf = as.kind, q.workload
 	}
-	principal, err := principalOf(all.inventory, kind, name)
+	principal, err := principalOf(all.Inventory, kind, name)
 	if err != nil {
 		return "", fmt.Errorf("--as: %w", err)
 	}
 	return principal, nil
 }
 
-func (q *canIOptions) kafkaUser(all *aclSet, name string) (string, error) {
+func (q *canIOptions) kafkaUser(all *inventory.Set, name string) (string, error) {
 	var found []*objects.ACLSource
-	for _, object := range all.objects {
+	for _, object := range all.Objects {
 		if object.Principal != "" && object.Object.Name == name && (q.Namespace == "" || object.Object.Namespace == q.Namespace) {
 			found = append(found, object)
 		}
@@ -61,9 +64,9 @@ func (q *canIOptions) kafkaUser(all *aclSet, name string) (string, error) {
 }
 
 // find returns the workload with the given kind and name. It fails unless there is exactly one.
-func (q *canIOptions) find(inv *inventory, kind, name string) (*pipeline.Client, error) {
+func (q *canIOptions) find(inv *inventory.Inventory, kind, name string) (*pipeline.Client, error) {
 	var found []*pipeline.Client
-	for _, clients := range [][]*pipeline.Client{inv.clients, inv.others} {
+	for _, clients := range [][]*pipeline.Client{inv.Clients, inv.Others} {
 		for _, client := range clients {
 			object := client.Object
 			if strings.EqualFold(object.Kind, kind) && object.Name == name && (q.Namespace == "" || object.Namespace == q.Namespace) {
@@ -82,32 +85,32 @@ func (q *canIOptions) find(inv *inventory, kind, name string) (*pipeline.Client,
 }
 
 // workload returns the principal of a workload's pods.
-func (q *canIOptions) workload(inv *inventory, kind, name string) (string, error) {
+func (q *canIOptions) workload(inv *inventory.Inventory, kind, name string) (string, error) {
 	client, err := q.find(inv, kind, name)
 	if err != nil {
 		return "", err
 	}
 	var principals []string
-	for _, one := range inv.principals(client, q.to) {
+	for _, one := range principalsOf(inv, client, q.to) {
 		if one.Principal == "" {
 			return "", fmt.Errorf("cannot determine the principal of %[2]s at %[1]s: %[3]s", one.To, one.Object, one.Because)
 		}
 		principals, q.withoutMesh = append(principals, one.Principal), q.withoutMesh || !one.byMesh
 	}
 	if len(principals) == 0 {
-		return "", inv.emptyResultError(q.to)
+		return "", emptyResultError(inv, q.to)
 	}
 	return only(principals)
 }
 
 // account returns the principal of a service account. Only listeners with mesh identity have one.
-func (q *canIOptions) account(inv *inventory, namespace, name string) (string, error) {
+func (q *canIOptions) account(inv *inventory.Inventory, namespace, name string) (string, error) {
 	var principals []string
 	var meshed []*pods.ClientListener
 	var other *pods.ClientListener
-	for i := range inv.listeners {
-		listener := &inv.listeners[i]
-		if q.to.Host != "" && !slices.ContainsFunc(inv.endpointsAt(topology.Origin{Namespace: namespace}, q.to), func(w endpoint) bool { return w.listener == listener }) {
+	for i := range inv.Listeners {
+		listener := &inv.Listeners[i]
+		if q.to.Host != "" && !slices.ContainsFunc(inv.EndpointsAt(topology.Origin{Namespace: namespace}, links.Address(q.to)), func(w inventory.Endpoint) bool { return w.Listener == listener }) {
 			continue
 		}
 		if listener.By == pods.KnownByMesh {
@@ -139,7 +142,7 @@ type arrival struct {
 
 // checkWorkloadsOf returns an error if a visible workload with a service account may reach the listeners
 // under another principal. If the brokers reject one, a "no" remains true, so it only sets q.rejected.
-func (q *canIOptions) checkWorkloadsOf(inv *inventory, namespace, name string, listeners []*pods.ClientListener) error {
+func (q *canIOptions) checkWorkloadsOf(inv *inventory.Inventory, namespace, name string, listeners []*pods.ClientListener) error {
 	for _, one := range q.arrivals(inv, "ns/"+namespace+"/sa/"+name, listeners) {
 		switch {
 		case one.Refused:
@@ -155,9 +158,9 @@ func (q *canIOptions) checkWorkloadsOf(inv *inventory, namespace, name string, l
 
 // arrivals returns the identities of an account's workloads that refer to the listeners. If none does,
 // the client is presumably one of the others, so they count unless one of them has the account's principal.
-func (q *canIOptions) arrivals(inv *inventory, account string, listeners []*pods.ClientListener) []arrival {
+func (q *canIOptions) arrivals(inv *inventory.Inventory, account string, listeners []*pods.ClientListener) []arrival {
 	var referring, others []arrival
-	for _, client := range slices.Concat(inv.clients, inv.others) {
+	for _, client := range slices.Concat(inv.Clients, inv.Others) {
 		if client.Account() != account {
 			continue
 		}
@@ -166,16 +169,16 @@ func (q *canIOptions) arrivals(inv *inventory, account string, listeners []*pods
 				continue
 			}
 			at := *listener
-			for _, selected := range inv.endpointsAt(originOf(client), q.to) {
-				if selected.listener == listener {
-					at.Addresses = []pods.Address{selected.to}
+			for _, selected := range inv.EndpointsAt(inventory.OriginOf(client), links.Address(q.to)) {
+				if selected.Listener == listener {
+					at.Addresses = []pods.Address{selected.To}
 				}
 			}
-			one := arrival{pipeline.Arrive(client, &at, nil), client}
-			if slices.ContainsFunc(inv.endpoints(client), func(used endpoint) bool { return used.listener == listener }) {
-				referring = append(referring, one)
+			used := inv.Endpoints(client)
+			if i := slices.IndexFunc(used, func(one inventory.Endpoint) bool { return one.Listener == listener }); i >= 0 {
+				referring = append(referring, arrival{identityAt(inv, client, &at, used[i]), client})
 			} else {
-				others = append(others, one)
+				others = append(others, arrival{pipeline.Arrive(client, &at, nil), client})
 			}
 		}
 	}
@@ -204,4 +207,24 @@ func validatePrincipal(principal string) error {
 	default:
 		return nil
 	}
+}
+
+// clusterOfClient returns the workloads or the resource of the one cluster that the client of --as
+// connects to. It returns nil if there is no such cluster, or no other.
+func (q *canIOptions) clusterOfClient(inv *inventory.Inventory, as objectRef) (names []pods.ClusterName) {
+	client, err := q.find(inv, as.kind, as.name)
+	if err != nil {
+		return nil // resolvePrincipal reports it
+	}
+	reached := inv.BrokersAt(inv.EndpointsOf(client, links.Address(q.to)))
+	isOther := func(one *inventory.BrokerConfig) bool { return one.SameCluster(reached[0]) != mesh.Yes }
+	if len(reached) == 0 || slices.ContainsFunc(reached, isOther) || !slices.ContainsFunc(inv.Brokers, isOther) {
+		return nil
+	}
+	for _, one := range inv.Brokers {
+		if !isOther(one) {
+			names = append(names, one.Cluster)
+		}
+	}
+	return names
 }

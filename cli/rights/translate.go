@@ -55,13 +55,13 @@ func (w *aclWriter) translate(ctx context.Context, arguments []string) error {
 		return err
 	}
 	w.printWarnings(all)
-	index := all.index()
+	index := all.Index()
 	for _, old := range slices.Sorted(maps.Keys(names)) {
 		if !slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == old && !b.IsReceipt() }) {
 			return fmt.Errorf("no ACLs found for %s", old)
 		}
 	}
-	if !all.proxied && w.losesHosts(index, names) {
+	if !all.Proxied && w.losesHosts(index, names) {
 		return app.Exit(app.ExitFindings, nil)
 	}
 	added, changes := index.Translate(names)

@@ -3,12 +3,14 @@ package rights
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
 )
 
 func whoCanCommand(a *app.App) *cobra.Command {
@@ -69,11 +71,11 @@ func (r *aclOptions) listAll(ctx context.Context, arguments []string, asJSON boo
 		return err
 	}
 	r.printWarnings(all)
-	if all.hasPartitionGrants() {
-		r.warnOfSupport(all.partitions)
+	if all.HasPartitionGrants() {
+		r.warnOfSupport(all.Partitions)
 	}
 	empty := access.New(nil, access.Config{})
-	return r.writeChanges(access.Compare(empty, all.index()), asJSON, true)
+	return r.writeChanges(access.Compare(empty, all.Index()), asJSON, true)
 }
 
 // holder is one item of the JSON output of who-can.
@@ -89,9 +91,9 @@ type holder struct {
 	Unknown bool `json:"unknown,omitempty"`
 }
 
-// holders returns the items of who-can.
-func (g *aclSet) holders(need access.Requirement) (items []holder) {
-	index := g.index()
+// holdersOf returns the items of who-can.
+func holdersOf(g *inventory.Set, need access.Requirement) (items []holder) {
+	index := g.Index()
 	partitionsOf := index.GrantedPartitions(need)
 	for _, one := range index.Holders(need) {
 		item := holder{Principal: one.Principal, Allowed: one.Allowed, Reason: explainDecision(need, one.Decision), addresses: addresses{one.From.Only, one.From.But}}
@@ -100,10 +102,10 @@ func (g *aclSet) holders(need access.Requirement) (items []holder) {
 		}
 		switch {
 		case item.Partitions != nil && one.Allowed:
-			item.Reason += "; from other addresses " + onlyPartitions(item.Partitions, g.partitions)
+			item.Reason += "; from other addresses " + onlyPartitions(item.Partitions, g.Partitions)
 		case item.Partitions != nil:
-			item.Reason = onlyPartitions(item.Partitions, g.partitions)
-		case !g.partitions.on && restsOnGrant(need, one.Decision):
+			item.Reason = onlyPartitions(item.Partitions, g.Partitions)
+		case !g.Partitions.On && inventory.RestsOnGrant(need, one.Decision):
 			item.Allowed, item.Unknown, item.Reason = false, true, item.Reason+ifPartitionACLs
 		case one.Allowed && one.Through == 0 && one.From.Only == nil && lacksDescribe(index, access.Requester{Principal: one.Principal}, need):
 			item.Reason += "; Describe is denied, which stops only ordinary clients"
@@ -139,12 +141,12 @@ func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON
 	if err != nil {
 		return err
 	}
-	if all.hasGrantFor(need, "") {
-		r.warnOfSupport(all.partitions)
+	if all.HasGrantFor(need, "") {
+		r.warnOfSupport(all.Partitions)
 	}
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	var rows [][]string
-	for _, item := range all.holders(need) {
+	for _, item := range holdersOf(all, need) {
 		if asJSON {
 			if err := list.Add(item); err != nil {
 				return err
@@ -163,4 +165,31 @@ func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON
 		return list.End()
 	}
 	return r.WriteTable(nil, rows)
+}
+
+// loadToList loads the ACLs for who-can. It fails if the principals that meet a requirement depend on
+// uncertain ACLs.
+func (r *aclOptions) loadToList(ctx context.Context, need access.Requirement) (*inventory.Set, error) {
+	r.Weighs = true
+	all, err := r.load(ctx)
+	if err != nil {
+		return nil, err
+	}
+	r.printWarnings(all)
+	err = all.Settle(func(variant *inventory.Set) string {
+		var holders strings.Builder
+		index := variant.Index()
+		partitionsOf := index.GrantedPartitions(need)
+		for _, one := range index.Holders(need) {
+			var partitions []int32
+			if !one.Allowed {
+				partitions = partitionsOf(one.Principal)
+			}
+			if one.Principal != inventory.Bystander && (one.Allowed || one.By != nil || partitions != nil) {
+				fmt.Fprintln(&holders, one.Principal, one.Allowed, one.From, partitions, inventory.RestsOnGrant(need, one.Decision))
+			}
+		}
+		return holders.String()
+	})
+	return all, err
 }

@@ -7,6 +7,7 @@
 //   - aclsource reads scripts in pods and the resources of other ACL tools.
 //   - learn derives them from an authorizer's log.
 //
+// inventory combines those of one Kafka cluster, for can-i and the other commands.
 // aclsync plans and applies the changes, both for sluice acl apply and for the controller in rbacsync,
 // which publishes its state through rbacstatus. flow lays out who writes and reads each topic.
 package acl

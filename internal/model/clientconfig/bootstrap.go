@@ -141,6 +141,9 @@ const maxBootstraps = 100
 // conclude adds what the container's settings say to the Config.
 func (c *container) conclude() {
 	dropped := c.dropInactive()
+	if c.properties != nil {
+		c.collectProperties()
+	}
 	serves := c.process != nil && c.process.Role.Serves()
 	var all []*bootstrap
 	for _, s := range c.settings {

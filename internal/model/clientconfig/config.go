@@ -90,6 +90,8 @@ type Reader struct {
 	namespace string
 	// stores caches the ConfigMaps and Secrets.
 	stores map[storeName]*store
+	// properties is nil unless ReadProperties asks for them.
+	properties map[string]Property
 }
 
 // NewReader returns a Reader for an object in a namespace.

@@ -1,4 +1,4 @@
-package rights
+package inventory
 
 import (
 	"cmp"
@@ -17,33 +17,34 @@ import (
 
 // This file works out, from all objects together, which of the declared ACLs are in force.
 
-func (o *origin) is(kind surroundings.Kind) bool { return surroundings.KindOf(o.root) == kind }
+// Is reports whether the object is of a kind.
+func (o *Origin) Is(kind surroundings.Kind) bool { return surroundings.KindOf(o.Root) == kind }
 
 // where names an object in messages, with its position if it comes from a file.
-func (o *origin) where() string {
-	if o.document == nil {
-		return o.object.String()
+func (o *Origin) where() string {
+	if o.Document == nil {
+		return o.Name.String()
 	}
-	return o.place(o.root) + ": " + o.object.String()
+	return o.place(o.Root) + ": " + o.Name.String()
 }
 
 // key is equal for two versions of one object, and empty for an object without a name.
-func (o *origin) key(namespace string) string {
-	if name := o.root.At("metadata", "name").Text(); name != "" {
-		return fmt.Sprint(surroundings.KindOf(o.root), namespace, "/", name)
+func (o *Origin) key(namespace string) string {
+	if name := o.Root.At("metadata", "name").Text(); name != "" {
+		return fmt.Sprint(surroundings.KindOf(o.Root), namespace, "/", name)
 	}
 	return ""
 }
 
-func (g *aclObject) suspend(why error) { g.Conditions.Suspend(&g.ACLs, why) }
+func (g *Source) suspend(why error) { g.Conditions.Suspend(&g.ACLs, why) }
 
-// placeUsers assigns each Strimzi KafkaUser to the Kafka resource whose User Operator applies it.
-func (inv *inventory) placeUsers() {
-	kafkas := slices.DeleteFunc(slices.Clone(inv.brokers), func(one *brokerConfig) bool { return !one.is(surroundings.StrimziKafka) })
-	for i := range inv.grants {
-		user := &inv.grants[i]
+// PlaceUsers assigns each Strimzi KafkaUser to the Kafka resource whose User Operator applies it.
+func (inv *Inventory) PlaceUsers() {
+	kafkas := slices.DeleteFunc(slices.Clone(inv.Brokers), func(one *BrokerConfig) bool { return !one.Is(surroundings.StrimziKafka) })
+	for i := range inv.Grants {
+		user := &inv.Grants[i]
 		switch {
-		case !user.is(surroundings.StrimziUser):
+		case !user.Is(surroundings.StrimziUser):
 		case user.Cluster.Name == "":
 			user.Cluster.Namespace = ""
 			user.suspend(fmt.Errorf("it has no %s label, so the User Operator ignores it", strimzi.ClusterLabel))
@@ -53,9 +54,9 @@ func (inv *inventory) placeUsers() {
 	}
 }
 
-func (g *aclObject) placeIn(kafkas []*brokerConfig) {
+func (g *Source) placeIn(kafkas []*BrokerConfig) {
 	namespace := g.Object.Namespace
-	var named []*brokerConfig
+	var named []*BrokerConfig
 	for _, kafka := range kafkas {
 		if kafka.Cluster.Name != g.Cluster.Name {
 			continue
@@ -66,7 +67,7 @@ func (g *aclObject) placeIn(kafkas []*brokerConfig) {
 		}
 		named = append(named, kafka)
 	}
-	if i := slices.IndexFunc(named, func(kafka *brokerConfig) bool { return kafka.Cluster == g.Cluster }); i >= 0 {
+	if i := slices.IndexFunc(named, func(kafka *BrokerConfig) bool { return kafka.Cluster == g.Cluster }); i >= 0 {
 		named = named[i : i+1]
 	}
 	if len(named) == 0 || namespace == "" && len(named) > 1 {
@@ -76,13 +77,13 @@ func (g *aclObject) placeIn(kafkas []*brokerConfig) {
 		g.Cluster = named[0].Cluster
 	}
 	// A status of Ready shows that a standalone operator has applied it.
-	if operator := named[0].UserOperator; operator != nil && operator.Namespace != "" && namespace != "" && !aclsource.IsLive(g.root) {
+	if operator := named[0].UserOperator; operator != nil && operator.Namespace != "" && namespace != "" && !aclsource.IsLive(g.Root) {
 		g.suspend(fmt.Errorf("the User Operator of %s watches only the namespace %s", named[0].Brokers, operator.Namespace))
 	}
 }
 
 // gather combines the objects of the selected cluster into all.
-func (g *aclSet) gather(members []aclObject, brokers []*brokerConfig) error {
+func (set *Set) gather(members []Source, brokers []*BrokerConfig) error {
 	var problems []error
 	for _, member := range members {
 		if member.Unreadable != nil {
@@ -92,7 +93,7 @@ func (g *aclSet) gather(members []aclObject, brokers []*brokerConfig) error {
 	members, err := withRoles(mergeVersions(members))
 	var declarations []aclsource.Declaration
 	for _, member := range members {
-		if member.is(surroundings.ConfigMapKind) && g.inventory.runs(member) {
+		if member.Is(surroundings.ConfigMapKind) && set.Inventory.runs(member) {
 			continue
 		}
 		for _, kafka := range brokers {
@@ -100,32 +101,32 @@ func (g *aclSet) gather(members []aclObject, brokers []*brokerConfig) error {
 		}
 		conditions := &member.Conditions
 		for _, doubt := range conditions.Doubts {
-			g.doubts = append(g.doubts, fmt.Errorf("%s: %w", member.where(), doubt))
+			set.Doubts = append(set.Doubts, fmt.Errorf("%s: %w", member.where(), doubt))
 		}
 		// The earlier ACLs of such an object are not visible, so it qualifies every answer.
 		if len(conditions.Uncertain) > 0 && member.Principal != "" {
-			g.doubts = append(g.doubts, fmt.Errorf("%s: %w", member.where(), conditions.Uncertain[0].Why))
+			set.Doubts = append(set.Doubts, fmt.Errorf("%s: %w", member.where(), conditions.Uncertain[0].Why))
 		}
 		declarations = append(declarations, aclsource.Declaration{Where: member.where(), ACLs: member.ACLs, Conditions: conditions})
 		if member.Principal != "" || len(member.ACLs)+len(conditions.Uncertain)+len(conditions.Removals) > 0 {
-			g.objects = append(g.objects, member.ACLSource)
+			set.Objects = append(set.Objects, member.ACLSource)
 		}
 	}
 	certain, uncertain := aclsource.InForce(declarations)
-	g.bindings, g.uncertain = append(g.bindings, certain...), append(g.uncertain, uncertain...)
+	set.Bindings, set.Uncertain = append(set.Bindings, certain...), append(set.Uncertain, uncertain...)
 	return errors.Join(append(problems, err)...)
 }
 
 // runs reports whether a pod accounts for the scripts in a ConfigMap.
-func (inv *inventory) runs(configMap aclObject) bool {
-	return slices.ContainsFunc(inv.grants, func(pod aclObject) bool {
-		return pod.own && slices.Contains(pod.Conditions.ConfigMaps, configMap.Object.Name) &&
+func (inv *Inventory) runs(configMap Source) bool {
+	return slices.ContainsFunc(inv.Grants, func(pod Source) bool {
+		return pod.Own && slices.Contains(pod.Conditions.ConfigMaps, configMap.Object.Name) &&
 			(pod.Object.Namespace == configMap.Object.Namespace || pod.Object.Namespace == "" || configMap.Object.Namespace == "")
 	})
 }
 
 // yieldTo makes the ACLs uncertain that a cluster's User Operator deletes because no KafkaUser has them.
-func (g *aclObject) yieldTo(kafka *brokerConfig) {
+func (g *Source) yieldTo(kafka *BrokerConfig) {
 	if kafka.UserOperator == nil || kafka.Undecided != nil || g.Principal != "" {
 		return
 	}
@@ -145,19 +146,19 @@ func (g *aclObject) yieldTo(kafka *brokerConfig) {
 
 // mergeVersions keeps one version of each object, because only one can be applied. The ACLs in which
 // the versions differ become uncertain.
-func mergeVersions(members []aclObject) (merged []aclObject) {
+func mergeVersions(members []Source) (merged []Source) {
 	first := map[string]int{}
 	for _, member := range members {
 		key := member.key(member.Object.Namespace)
 		i, seen := first[key]
-		if !seen || key == "" || member.is(surroundings.ConfigMapKind) {
+		if !seen || key == "" || member.Is(surroundings.ConfigMapKind) {
 			first[key], merged = len(merged), append(merged, member)
 			continue
 		}
 		kept := &merged[i]
-		why := fmt.Errorf("%s is another version of it, and only one can be applied; pass the files of one environment", member.place(member.root))
-		differing := slices.Concat(without(kept.ACLs, member.ACLs), without(member.ACLs, kept.ACLs))
-		kept.ACLs = without(kept.ACLs, differing)
+		why := fmt.Errorf("%s is another version of it, and only one can be applied; pass the files of one environment", member.place(member.Root))
+		differing := slices.Concat(Without(kept.ACLs, member.ACLs), Without(member.ACLs, kept.ACLs))
+		kept.ACLs = Without(kept.ACLs, differing)
 		if len(differing) > 0 {
 			kept.Conditions.Uncertain = append(kept.Conditions.Uncertain, aclsource.Uncertain{ACLs: differing, Why: why})
 		}
@@ -171,8 +172,8 @@ func mergeVersions(members []aclObject) (merged []aclObject) {
 	return merged
 }
 
-// without returns the ACLs that are not among others.
-func without(acls, others []access.Binding) []access.Binding {
+// Without returns the ACLs that are not among others.
+func Without(acls, others []access.Binding) []access.Binding {
 	excluded := make(map[access.Binding]bool, len(others))
 	for _, b := range others {
 		excluded[b] = true
@@ -181,8 +182,8 @@ func without(acls, others []access.Binding) []access.Binding {
 }
 
 // withRoles replaces Jikkou's roles with their ACLs in each principal that names them.
-func withRoles(members []aclObject) (rest []aclObject, err error) {
-	roles := map[string]aclObject{}
+func withRoles(members []Source) (rest []Source, err error) {
+	roles := map[string]Source{}
 	for _, member := range members {
 		if member.Conditions.Role != "" {
 			roles[member.Conditions.Role] = member
@@ -205,7 +206,7 @@ func withRoles(members []aclObject) (rest []aclObject, err error) {
 }
 
 // inherit gives the principal of a Jikkou resource the ACLs of a role.
-func (g *aclObject) inherit(role aclObject) error {
+func (g *Source) inherit(role Source) error {
 	conditions := &g.Conditions
 	held := func(acls []access.Binding) []access.Binding {
 		acls = slices.Clone(acls)
@@ -232,26 +233,26 @@ func (g *aclObject) inherit(role aclObject) error {
 }
 
 // members returns the objects that belong to the chosen cluster, which is zero if no object names one.
-func (r *aclOptions) members(all *aclSet, chosen pods.ClusterName, brokers []*brokerConfig) (members []aclObject, err error) {
+func (sel *Selection) members(all *Set, chosen pods.ClusterName, brokers []*BrokerConfig) (members []Source, err error) {
 	wanted := aclsource.Target{Namespace: chosen.Namespace}
-	if slices.ContainsFunc(all.inventory.grants, func(g aclObject) bool { return g.is(surroundings.StrimziUser) && g.Cluster == chosen }) ||
-		slices.ContainsFunc(all.inventory.brokers, func(one *brokerConfig) bool { return one.is(surroundings.StrimziKafka) && one.Cluster == chosen }) {
+	if slices.ContainsFunc(all.Inventory.Grants, func(g Source) bool { return g.Is(surroundings.StrimziUser) && g.Cluster == chosen }) ||
+		slices.ContainsFunc(all.Inventory.Brokers, func(one *BrokerConfig) bool { return one.Is(surroundings.StrimziKafka) && one.Cluster == chosen }) {
 		wanted.Strimzi = chosen.Name
 	}
-	wanted = wanted.Join(r.flagTarget(all.inventory))
+	wanted = wanted.Join(sel.flagTarget(all.Inventory))
 	var joined aclsource.Target
-	for _, grant := range all.inventory.grants {
-		if !grant.own || grant.Cluster.Name != "" && !r.matchesCluster(grant.Cluster) {
+	for _, grant := range all.Inventory.Grants {
+		if !grant.Own || grant.Cluster.Name != "" && !sel.MatchesCluster(grant.Cluster) {
 			continue
 		}
 		target := grant.Conditions.Target
-		writes, err := all.inventory.writesTo(&grant, brokers)
+		writes, err := all.Inventory.writesTo(&grant, brokers)
 		switch {
 		case err != nil:
 			return nil, err
 		case target.Conflicts(wanted), writes == mesh.No:
-			if r.cluster == "" && len(r.reached) == 0 {
-				all.doubts = append(all.doubts, fmt.Errorf("%s: its ACLs are left out, because it connects to another cluster than %s; confirm that with --cluster", grant.where(), chosen))
+			if sel.Cluster == "" && len(sel.reached) == 0 {
+				all.Doubts = append(all.Doubts, fmt.Errorf("%s: its ACLs are left out, because it connects to another cluster than %s; confirm that with --cluster", grant.where(), chosen))
 			}
 			continue
 		case target.Conflicts(joined):
@@ -262,21 +263,21 @@ func (r *aclOptions) members(all *aclSet, chosen pods.ClusterName, brokers []*br
 		}
 		joined, members = joined.Join(target), append(members, grant)
 	}
-	all.cluster = cmp.Or(chosen.Name, joined.String())
+	all.Cluster = cmp.Or(chosen.Name, joined.String())
 	return members, nil
 }
 
 // flagTarget returns what --cluster selects among the objects that name no cluster resource. It is
 // zero if none of them fits.
-func (r *aclOptions) flagTarget(inv *inventory) aclsource.Target {
-	namespace, name, qualified := strings.Cut(r.cluster, "/")
+func (sel *Selection) flagTarget(inv *Inventory) aclsource.Target {
+	namespace, name, qualified := strings.Cut(sel.Cluster, "/")
 	if !qualified {
-		namespace, name = "", r.cluster
+		namespace, name = "", sel.Cluster
 	}
 	var found aclsource.Target
-	for _, grant := range inv.grants {
+	for _, grant := range inv.Grants {
 		switch target := grant.Conditions.Target; {
-		case name == "" || !grant.own:
+		case name == "" || !grant.Own:
 		case target.Provider == name:
 			found.Provider = name
 		case target.Strimzi == name && (!qualified || target.Namespace == namespace):

@@ -1,0 +1,129 @@
+package rights
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// lookedUpKinds are the kinds that name resolution and the config of a client depend on.
+var lookedUpKinds = []surroundings.Kind{surroundings.Service, surroundings.ConfigMapKind, surroundings.Secret}
+
+// readInventory loads the inputs and context files. It returns problems with individual documents separately
+// from a fatal error.
+func readInventory(ctx context.Context, inv *inventory.Inventory, a *app.App, inputs []*app.Input) ([]error, error) {
+	review, problems, err := a.Prepare(ctx, inputs)
+	if err != nil {
+		return nil, err
+	}
+	inv.Roles.KafkaNamespaces = review.Settings.Roles.Namespaces
+	services := surroundings.NewFiles(review.Settings.Mesh.RootNamespace, a.Namespace)
+	inv.UseServices(ctx, services)
+	var failed []error
+	var indexed *document.Document
+	unread := review.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
+		if slices.Contains(lookedUpKinds, surroundings.KindOf(object.Root)) && object.Document != indexed {
+			// Prepare has reported the errors. A document may be a list of several objects.
+			if indexed = object.Document; own {
+				_ = services.Add(indexed)
+			} else {
+				_ = services.AddContext(indexed)
+			}
+		}
+		if client := review.Pipeline.Client(ctx, object); client != nil && own {
+			inv.Clients = append(inv.Clients, client)
+		} else if client != nil {
+			inv.Others = append(inv.Others, client)
+		}
+		if err := addObject(ctx, inv, review.Pipeline, object, own); err != nil {
+			failed = append(failed, err)
+		}
+	})
+	inv.DropDuplicateListeners()
+	inv.Rejection = traceRejection(ctx, func() (*pipeline.Network, error) {
+		network, _, err := review.Network(ctx, inputs, pipeline.Whole)
+		return network, err
+	})
+	return slices.Concat(problems, unread, failed), ctx.Err()
+}
+
+// addObject records the listeners, authorizer config and ACLs that an object defines.
+func addObject(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, object pipeline.Request, own bool) error {
+	from := inventory.Origin{Name: workload.Identify(object.Root), Document: object.Document, Root: object.Root, Own: own}
+	found := p.Grants(ctx, object)
+	if found != nil {
+		inv.Grants = append(inv.Grants, inventory.Source{ACLSource: found, Origin: from})
+	}
+	inv.AddOperatorClient(operators.ReadClient(object.Root), from.Name, object.Namespace)
+	if own {
+		inv.Roles.Add(object.Document, object.Root, object.Namespace)
+	} else {
+		inv.Roles.AddContext(object.Document, object.Root, object.Namespace)
+	}
+	listeners, authorization, err := p.Doors(ctx, object)
+	if authorization != nil {
+		answer, why := p.PartitionACLs(ctx, object)
+		inv.Brokers = append(inv.Brokers, &inventory.BrokerConfig{
+			Authorization: authorization, Origin: from, Partitions: inventory.SupportOf(answer, why, authorization.Brokers), Node: nodeOf(ctx, inv, p, object),
+		})
+	}
+	inv.Listeners = append(inv.Listeners, listeners...)
+	inv.StandaloneOperator = inv.StandaloneOperator || len(workload.Commands(object.Root, "user_operator_run.sh")) > 0
+	if own && object.Document != nil {
+		inv.Note(from, found != nil, authorization != nil)
+	}
+	return err
+}
+
+// nodeOf locates an object's brokers in their cluster. It does so on first use, when all Services are known.
+func nodeOf(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, object pipeline.Request) func() *topology.Node {
+	return sync.OnceValue(func() *topology.Node {
+		own := p.Client(ctx, object)
+		if own == nil {
+			return nil
+		}
+		return topology.NodeOf(ctx, &workload.Workload{Object: own.Object, Root: object.Root, Pod: own.Pod, Processes: own.Processes}, inv.Services)
+	})
+}
+
+// traceRejection returns a function for inventory.rejection. The network is built on first use.
+func traceRejection(ctx context.Context, build func() (*pipeline.Network, error)) func(*links.Client, inventory.Endpoint) (because, fix string) {
+	build = sync.OnceValues(build)
+	return func(client *links.Client, to inventory.Endpoint) (because, fix string) {
+		network, err := build()
+		if err != nil {
+			return "", "" // reading the same objects has reported it
+		}
+		for _, member := range network.Members {
+			if member.Object != client.Object {
+				continue
+			}
+			c, err := network.Connect(ctx, member, to.Written.Host, to.Written.Port)
+			if err != nil {
+				continue
+			}
+			// A policy or a missing route does not change who the client is.
+			if failed := objects.Ending(c.Connection); failed != nil && slices.Contains(rejections, failed.Code) {
+				return c.Because, c.Fix
+			}
+		}
+		return "", ""
+	}
+}
+
+// rejections are the failures in which a connection arrives, and is not authenticated.
+var rejections = []verdict.Code{
+	verdict.LinkIdentityRejected, verdict.LinkWrongProtocol, verdict.LinkNoSidecar, verdict.LinkPlainToStrict, verdict.LinkTLSDisabled, verdict.LinkBypassed,
+}

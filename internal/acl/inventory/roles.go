@@ -1,0 +1,213 @@
+package inventory
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+)
+
+// DefaultTrustDomain is Istio's default.
+const DefaultTrustDomain = "cluster.local"
+
+// RoleSource holds the Roles and RoleBindings of an inventory.
+type RoleSource struct {
+	kafkaroles.Objects
+	// KafkaNamespaces lists the Kafka namespaces of the controller, according to the settings.
+	KafkaNamespaces []string
+	// Live is true if the objects come from the Kubernetes cluster. Unread is set if that failed.
+	Live   bool
+	Unread []error
+}
+
+// AddRoles adds the ACLs that Roles declare for the chosen Kafka cluster.
+func (sel *Selection) AddRoles(all *Set) error {
+	source := &all.Inventory.Roles
+	all.Doubts = append(all.Doubts, source.Unread...)
+	if !slices.ContainsFunc(source.Roles, func(role *kafkaroles.Role) bool { return !role.Context }) || len(source.Unread) > 0 {
+		return nil
+	}
+	target, err := sel.roleTarget(all)
+	if err != nil {
+		return err
+	}
+	if slices.Equal(source.Namespaces(), []string{""}) && target.Namespace != "" {
+		sel.caution(all, fmt.Errorf("assuming that the Roles go into Kafka's namespace, %s; if not, set --namespace", target.Namespace))
+		target.Namespace = ""
+	}
+	result := source.Resolve(target)
+	problems := []error{sel.checkClusterLabels(all, target), source.Conflict()}
+	var harmless []error
+	for _, outcome := range result.Outcomes {
+		for _, problem := range outcome.Problems {
+			switch {
+			case problem.IsHarmless():
+				harmless = append(harmless, problem)
+			case problem.Reason == kafkaroles.NotDelegated && slices.Contains(source.KafkaNamespaces, problem.In.Namespace):
+				// It is for the Kafka cluster of that namespace.
+			case problem.Reason == kafkaroles.ImpossibleName, problem.Reason == kafkaroles.NotDelegated && sel.mayBeOtherCluster(source, target):
+				sel.caution(all, problem)
+			// The controller reports a faulty Role and applies the others.
+			case problem.Reason == kafkaroles.NotDelegated, source.Live && !result.DeniesUnknown:
+				all.Doubts = append(all.Doubts, problem)
+			default:
+				problems = append(problems, problem)
+			}
+		}
+	}
+	for _, problem := range unboundProblems(source) {
+		if problem.IsHarmless() {
+			harmless = append(harmless, problem)
+		} else {
+			problems = append(problems, problem)
+		}
+	}
+	for _, text := range Texts(harmless) {
+		sel.Notify(errors.New(text + "; the rest of the Role applies"))
+	}
+	if unbound := source.Unbound(); len(unbound) > 0 && !source.Live {
+		sel.caution(all, fmt.Errorf("%s grants nothing, because no RoleBinding in the input refers to it", unbound[0]))
+	}
+	declared := result.ACLs()
+	all.hasRoles, all.roleNamespace = true, target.Namespace
+	if source.Live && len(declared) > 0 {
+		all.Doubts = append(all.Doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
+	}
+	all.Bindings = append(all.Bindings, sel.sparedByStrimzi(all, declared)...)
+	return joinDistinct(problems)
+}
+
+// caution reports an assumption about Roles. A command that changes ACLs does not act on one.
+func (sel *Selection) caution(all *Set, assumption error) {
+	if sel.ChangesACLs {
+		all.Doubts = append(all.Doubts, assumption)
+	} else {
+		sel.Notify(assumption)
+	}
+}
+
+// mayBeOtherCluster reports whether Roles in other namespaces are presumably for other Kafka
+// clusters: --cluster names one of several namespaces with Roles, and none delegates names.
+func (sel *Selection) mayBeOtherCluster(source *RoleSource, target kafkaroles.Target) bool {
+	return strings.Contains(sel.Cluster, "/") && slices.Contains(source.Namespaces(), target.Namespace) && len(source.DelegatingNamespaces()) == 0
+}
+
+// unboundProblems returns the errors in manifests of Roles, also of those that nothing binds yet.
+func unboundProblems(source *RoleSource) (problems []*kafkaroles.Problem) {
+	if source.Live {
+		return nil
+	}
+	for _, role := range source.Roles {
+		if role.Context {
+			continue
+		}
+		for i := range role.Rules {
+			rule := &role.Rules[i]
+			invalid := rule.Read().Invalid
+			if role.Kind == kafkaroles.ClusterRoleKind.Name {
+				invalid = []error{kafkaroles.ErrClusterRole}
+			}
+			for _, err := range invalid {
+				problems = append(problems, &kafkaroles.Problem{Err: err, In: &role.Object, At: rule.At})
+			}
+		}
+	}
+	return problems
+}
+
+// joinDistinct joins the errors, without repeating those of a Role that has several bindings.
+func joinDistinct(all []error) error {
+	seen := map[string]bool{}
+	return errors.Join(slices.DeleteFunc(all, func(err error) bool {
+		if err == nil || seen[err.Error()] {
+			return true
+		}
+		seen[err.Error()] = true
+		return false
+	})...)
+}
+
+// checkClusterLabels fails if objects are limited to a Kafka cluster and --cluster does not say
+// which one is meant. The names are those of the controller's config, not of any object.
+func (sel *Selection) checkClusterLabels(all *Set, target kafkaroles.Target) error {
+	switch names := all.Inventory.Roles.Clusters(); {
+	case len(names) == 0 || slices.Contains(names, target.Name):
+	case sel.Cluster == "":
+		return fmt.Errorf("the label %s limits some objects to a Kafka cluster (%s); select one with --cluster", kafkaroles.ClusterLabel, Abbreviate(names))
+	default:
+		all.Doubts = append(all.Doubts, fmt.Errorf("left out the objects whose label %s is not %s (%s)", kafkaroles.ClusterLabel, target.Name, Abbreviate(names)))
+	}
+	return nil
+}
+
+// roleTarget determines Kafka's namespace and the principals of service accounts.
+func (sel *Selection) roleTarget(all *Set) (target kafkaroles.Target, err error) {
+	source := &all.Inventory.Roles
+	// The controller rejects what files may contain.
+	target.ListedAllows = !source.Live
+	var named bool
+	if target.Namespace, target.Name, named = strings.Cut(sel.Cluster, "/"); !named {
+		target.Name = sel.Cluster
+		if target.Namespace, err = sel.kafkaNamespace(all); err != nil {
+			return target, err
+		}
+	}
+	target.Account, err = sel.AccountNaming(all, target.Namespace)
+	return target, err
+}
+
+// kafkaNamespace returns the namespace whose RoleBindings may grant anything, from the best evidence.
+func (sel *Selection) kafkaNamespace(all *Set) (string, error) {
+	source := &all.Inventory.Roles
+	var ofBrokers []string
+	_, brokers := sel.Clusters(all.Inventory)
+	for _, one := range brokers {
+		ofBrokers = append(ofBrokers, one.Cluster.Namespace)
+	}
+	slices.Sort(ofBrokers)
+	for _, candidates := range [][]string{{sel.BrokersNamespace}, slices.Compact(ofBrokers), source.KafkaNamespaces} {
+		if len(candidates) == 1 && candidates[0] != "" {
+			return candidates[0], nil
+		}
+	}
+	namespaces := source.Namespaces()
+	if delegating := source.DelegatingNamespaces(); len(delegating) == 1 {
+		namespaces = delegating
+	}
+	switch {
+	case len(namespaces) > 1:
+		return "", fmt.Errorf("found Roles with ACLs in several namespaces (%s); select one with --cluster NAMESPACE/NAME", strings.Join(namespaces, ", "))
+	case len(namespaces) == 0 || namespaces[0] == "":
+		return "", nil
+	default:
+		sel.caution(all, fmt.Errorf("assuming that Kafka runs in namespace %s, because Roles elsewhere count only for delegated names; set --cluster NAMESPACE/NAME", namespaces[0]))
+		return namespaces[0], nil
+	}
+}
+
+// AccountNaming returns the function that gives a service account's principal on the brokers of a
+// namespace. Their config takes precedence over the default, and --trust-domain over both.
+func (sel *Selection) AccountNaming(all *Set, kafkaNamespace string) (func(namespace, name string) string, error) {
+	naming := sel.BrokersNaming
+	for i := range all.Inventory.Listeners {
+		listener := &all.Inventory.Listeners[i]
+		if listener.By != pods.KnownByMesh || listener.Brokers.Namespace != kafkaNamespace || sel.BrokersNaming != nil {
+			continue
+		}
+		if naming != nil && naming("a", "b") != listener.Account("a", "b") && sel.TrustDomain == "" {
+			return nil, fmt.Errorf("the brokers in namespace %s differ in their trust domain or %s; pass the manifests of one Kafka cluster", kafkaNamespace, identity.NameProperty)
+		}
+		naming = listener.Account
+	}
+	if naming != nil && sel.TrustDomain == "" {
+		return naming, nil
+	}
+	return func(namespace, name string) string {
+		return "User:" + identity.ID{TrustDomain: cmp.Or(sel.TrustDomain, DefaultTrustDomain), Namespace: namespace, Account: name}.String()
+	}, nil
+}

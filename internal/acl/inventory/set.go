@@ -1,0 +1,107 @@
+package inventory
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+)
+
+// Set holds the loaded ACLs and the related configuration.
+type Set struct {
+	Bindings   []access.Binding
+	Config     access.Config
+	Partitions PartitionSupport
+	// Configured is true if an object provides the broker config. Managed is true if an operator
+	// manages all ACLs.
+	Configured, Managed bool
+	// Proxied is true if all brokers see clients connect from their own sidecar.
+	Proxied bool
+	// Objects lists the objects that define the cluster's ACLs.
+	Objects []*objects.ACLSource
+	// Undecided is set if ACLs do not determine access. Warnings lists unknown settings that may
+	// allow more.
+	Undecided error
+	Warnings  []error
+	// Doubts lists the reasons why the declared ACLs may not be in force, or why the set may be
+	// incomplete. Loading prints them, because they qualify every answer.
+	Doubts []error
+	// Uncertain holds the ACLs that may or may not be in force. They are not in Bindings.
+	Uncertain []aclsource.Uncertain
+	// roleNamespace is Kafka's namespace if Roles declare ACLs for the cluster, as hasRoles shows.
+	roleNamespace string
+	hasRoles      bool
+	// Declared is true if the set comes from manifests, and Described if they include the brokers.
+	Declared, Described bool
+	// Cluster and Authorizer are the names of the Kafka cluster and of its authorizer class, if known.
+	Cluster, Authorizer string
+	// Unseen lists the warnings about settings that the brokers' manifests do not show.
+	Unseen    []error
+	Inventory *Inventory
+}
+
+// Index returns the index of the ACLs that are certainly in force.
+func (set *Set) Index() *access.Index { return set.Partitions.Index(set.Bindings, set.Config) }
+
+// AnyACLs returns the ACLs that allow and deny the most, to stand for those in a file that is not read.
+func AnyACLs() (all []access.Binding) {
+	for resource := range access.Resources() {
+		for _, deny := range []bool{false, true} {
+			pattern := access.Pattern{Resource: resource, Name: access.Anything}
+			all = append(all, access.Binding{Pattern: pattern, Principal: access.Everybody, Host: access.Anywhere, Operation: access.All, Deny: deny})
+		}
+	}
+	return all
+}
+
+// NoteSkipped records a doubt if a file that is not read appears to define ACLs.
+func (set *Set) NoteSkipped(name, text string) {
+	if aclsource.MayDefineACLs(text) {
+		set.Doubts = append(set.Doubts, fmt.Errorf("%s: this file appears to define ACLs in a form that Sluice does not read; skip it with --exclude if they are not in force", name))
+	}
+	set.Inventory.noteSettings(text)
+}
+
+// AddListing adds the ACLs of a listing, and notes the principals that stand for others.
+func (set *Set) AddListing(name string, listed []access.Binding) {
+	set.Bindings = append(set.Bindings, listed...)
+	for _, deny := range []bool{true, false} {
+		i := slices.IndexFunc(listed, func(b access.Binding) bool {
+			kind, _, _ := strings.Cut(b.Principal, ":")
+			return b.Deny == deny && slices.Contains([]string{"RedpandaRole", "Group", "UserV2"}, kind)
+		})
+		if i < 0 {
+			continue
+		}
+		err := fmt.Errorf("%s: the ACLs of %s may also apply to its members, which the listing does not show", name, listed[i].Principal)
+		if deny {
+			set.Doubts = append(set.Doubts, err)
+		} else {
+			set.Warnings = append(set.Warnings, err)
+		}
+	}
+}
+
+// Open reports whether the brokers have no authorizer.
+func (set *Set) Open() bool { return errors.Is(set.Undecided, pods.ErrNoAuthorizer) }
+
+// Removals returns what the objects delete.
+func (set *Set) Removals() (all []aclsource.Removal) {
+	for _, object := range set.Objects {
+		all = append(all, object.Conditions.Removals...)
+	}
+	return all
+}
+
+// RemovalTexts describes the Removals.
+func (set *Set) RemovalTexts() (texts []string) {
+	for _, removal := range set.Removals() {
+		texts = append(texts, removal.String())
+	}
+	return texts
+}
