@@ -153,8 +153,8 @@ func ReadRole(doc *document.Document, root *document.Node, namespace string) *Ro
 			role.Rules = append(role.Rules, Rule{At: rule, RoleRule: access.RoleRule{
 				Resources: textsOf(rule.Get("resources")), Names: textsOf(rule.Get("resourceNames")), Verbs: textsOf(rule.Get("verbs")),
 			}})
-		} else if slices.ContainsFunc(textsOf(groups), hasVersion) {
-			role.Rules = append(role.Rules, Rule{At: rule, versioned: true})
+		} else if at := slices.IndexFunc(textsOf(groups), resemblesGroup); at >= 0 {
+			role.Rules = append(role.Rules, Rule{At: rule, mistyped: textsOf(groups)[at]})
 		}
 	}
 	if !role.Relevant() {
@@ -182,8 +182,11 @@ func textsOf(list *document.Node) (texts []string) {
 	return texts
 }
 
-// hasVersion reports whether an API group is written like an apiVersion.
-func hasVersion(group string) bool { return strings.HasPrefix(group, access.RoleGroup+"/") }
+// resemblesGroup reports whether an API group was meant to be Sluice's, as in kafka.sluice.dev/v1 or
+// kafka.sluice.io.
+func resemblesGroup(group string) bool {
+	return strings.HasPrefix(strings.ToLower(strings.TrimSpace(group)), "kafka.sluice")
+}
 
 func mentionsGroup(node *document.Node) bool {
 	return node.Text() == access.RoleGroup || slices.ContainsFunc(node.Children, mentionsGroup)

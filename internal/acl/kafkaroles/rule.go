@@ -23,8 +23,8 @@ type Rule struct {
 	At *document.Node
 	// misplaced is true for Kafka rules that are not in the list under rules.
 	misplaced bool
-	// versioned is true if its API group has a version, so that it matches nothing.
-	versioned bool
+	// mistyped is an API group that only resembles Sluice's, so that the rule matches nothing.
+	mistyped string
 }
 
 // Meaning is what a rule grants to a subject.
@@ -62,8 +62,8 @@ func (r *Rule) Read() (m Meaning) {
 	if r.misplaced {
 		return Meaning{Invalid: []error{errors.New("the rules must be a list under the field rules")}}
 	}
-	if r.versioned {
-		return Meaning{Invalid: []error{fmt.Errorf("an API group has no version, so the rule grants nothing; write %s", access.RoleGroup)}}
+	if r.mistyped != "" {
+		return Meaning{Invalid: []error{fmt.Errorf("API group %q grants nothing; write %s, without a version", r.mistyped, access.RoleGroup)}}
 	}
 	if err := malformed(r.At, nil, []string{"apiGroups", "resources", "resourceNames", "verbs", "nonResourceURLs"}, nil); err != nil {
 		return Meaning{Invalid: []error{err}}
