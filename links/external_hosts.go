@@ -91,7 +91,11 @@ func (c *Connection) meshEgress(ctx context.Context, host string, port int, addr
 	result.doubt(c.checkSidecarResource(ctx, c.From))
 	result.doubt(c.checkMeshConfig(ctx))
 	result.doubt(c.gap(ctx, surroundings.ServiceEntry, func(surroundings.Object) bool { return false }, c.From.Object.Namespace))
-	if result.Answer == mesh.No && !c.world.state.isComplete(ctx, surroundings.ServiceEntry, c.From.Object.Namespace) {
+	// An entry that is not visible may allow a host, but nobody writes a second one for the same host.
+	declared := result.Code == verdict.LinkSharedEntry && slices.ContainsFunc(c.world.catchAll(ctx, c.From, port), func(entry surroundings.Object) bool {
+		return entryHost(entry, host) == host
+	})
+	if result.Answer == mesh.No && !declared && !c.world.state.isComplete(ctx, surroundings.ServiceEntry, c.From.Object.Namespace) {
 		return unknown(result.because+"; a ServiceEntry that is not visible may allow it", result.In, result.Node)
 	}
 	return result
