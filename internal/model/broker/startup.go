@@ -33,6 +33,12 @@ func StartupProblem(w *workload.Workload, config *Config, recognize func(root *d
 	if !value.Set || !value.Unknown || w.Pod == w.Root && process.Container.Get("command") != nil {
 		return nil
 	}
+	return replicaProblem(w, config, recognize)
+}
+
+// replicaProblem returns the first problem in the configs of a workload's single pods, or nil.
+func replicaProblem(w *workload.Workload, config *Config, recognize func(root *document.Node) *workload.Workload) *Problem {
+	process := config.process
 	replicas := workload.Replicas(w.Root)
 	checked := 2 // the IDs of the pods in between lie between theirs
 	if process.Controller && len(config.Voters()) != len(replicas) {
