@@ -55,7 +55,9 @@ func (p *podReader) account(container *document.Node, trace *script.Trace) {
 	texts := textsOf(container, trace)
 	mentions := 0
 	for _, text := range texts {
-		mentions += strings.Count(comment.ReplaceAllString(text, ""), toolName)
+		if strings.Contains(text, toolName) {
+			mentions += strings.Count(comment.ReplaceAllString(text, ""), toolName)
+		}
 	}
 	for _, text := range trace.Scripts {
 		p.ConfigMaps = append(p.ConfigMaps, text.ConfigMap)
@@ -161,6 +163,9 @@ func (p *podReader) findUnreadScripts(container *document.Node, trace *script.Tr
 				p.Doubts = append(p.Doubts, err)
 			}
 		}
+	}
+	if len(trace.Skipped) == 0 && !isJob(p.w) {
+		return
 	}
 	kafka := kafkaVendor.MatchString(p.w.Object.Name + " " + joined(container))
 	for _, file := range trace.Skipped {

@@ -105,6 +105,11 @@ var verbatimImages = []string{"apache-kafka", "confluent-kafka"}
 // _{HOSTNAME_COMMAND}, <host> or %HOST%.
 var placeholder = regexp.MustCompile("[${<`]|%\\w+%|__[A-Z_]+__")
 
+// hasPlaceholder tries substrings first, because the expression is slow and runs at admission.
+func hasPlaceholder(text string) bool {
+	return (strings.ContainsAny(text, "${<`%") || strings.Contains(text, "__")) && placeholder.MatchString(text)
+}
+
 // value is stricter than Config.Value, because an error has to be certain.
 func (v *validator) value(name string) Value {
 	value, cached := v.values[name]
@@ -115,7 +120,7 @@ func (v *validator) value(name string) Value {
 	if p := v.config.process; (!value.Set || value.Default) && !slices.Contains(verbatimImages, p.Distribution.Name) {
 		value.Unknown = value.Unknown || p.Reading == workload.Read || p.Distribution.Rewrite != nil
 	}
-	value.Unknown = value.Unknown || placeholder.MatchString(value.Text)
+	value.Unknown = value.Unknown || hasPlaceholder(value.Text)
 	v.values[name] = value
 	return value
 }
