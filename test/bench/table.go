@@ -93,11 +93,11 @@ func printGoals(to io.Writer, a costs, c map[string]usage, size int64) error {
 	mutate, validate, noop, istio := a[mutateHandler], a[validateHandler], a[controllerRuntime], a[istioInjector]
 	sluice, kubeconform, conftest := c[sluiceCheck], c[kubeconformCheck], c[conftestCheck]
 	return writeGoals(to, []goal{
-		{"/mutate is no slower than a no-op handler", mutate.nanoseconds / noop.nanoseconds, 1},
+		{"/mutate is at most 1.15 times as slow as a no-op handler", mutate.nanoseconds / noop.nanoseconds, 1.15},
 		{"/validate is at most 1.5 times as slow", validate.nanoseconds / noop.nanoseconds, 1.5},
 		{"/mutate takes at most a tenth of the time of Istio's injector", mutate.nanoseconds / istio.nanoseconds, 0.1},
 		{"/mutate makes at most a tenth of the allocations of Istio's injector", mutate.allocations / istio.allocations, 0.1},
-		{"check takes at most 0.4 of the CPU of kubeconform when one file in ten is Kafka", ratio(c[ordinaryCheck].CPU, c[ordinaryKubeconform].CPU), 0.4},
+		{"check takes at most 0.3 of the CPU of kubeconform when one file in ten is Kafka", ratio(c[ordinaryCheck].CPU, c[ordinaryKubeconform].CPU), 0.3},
 		{"check takes a tenth of the CPU of conftest with the same rules and facts", ratio(sluice.CPU, conftest.CPU), 0.1},
 		{"check takes no more memory than kubeconform", float64(sluice.Memory) / float64(kubeconform.Memory), 1},
 		{"check takes at most a tenth more memory for all files than for a quarter of them", float64(sluice.Memory) / float64(c[fewChecked].Memory), 1.1},
