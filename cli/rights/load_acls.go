@@ -102,7 +102,12 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 		return nil, err
 	}
 	if len(all.Bindings)+len(all.Uncertain) == 0 {
-		r.Warn(fmt.Errorf("no ACLs found in %s; check whether the command that produced it failed", strings.Join(names, ", ")))
+		advice := "; check whether the command that produced it failed"
+		if all.Described && all.Cluster != "" {
+			// The input is not empty, and may hold the ACLs of another cluster.
+			advice = " for Kafka cluster " + all.Cluster
+		}
+		r.Warn(fmt.Errorf("no ACLs found in %s%s", strings.Join(names, ", "), advice))
 	}
 	return all, nil
 }
