@@ -1,4 +1,4 @@
-# Hooks for pre-commit (docs/files.md). Each runs once over all files,
+# Hooks for pre-commit (docs/ci.md). Each runs once over all files,
 # because one manifest can provide context for another.
 - id: sluice-check
   name: sluice check

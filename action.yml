@@ -1,4 +1,4 @@
-# See docs/files.md for an example.
+# See docs/ci.md for an example.
 name: Sluice
 description: Check Kafka and ZooKeeper manifests for misconfigurations in an Istio mesh
 branding: {icon: filter, color: blue}

@@ -62,12 +62,12 @@ export KUBECONFIG ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/sluice/cluster/kubec
 e2e_test = HELM=$(helm) KUBECTL=$(wildcard $(CURDIR)/bin/assets/kubectl) $(GO) test -C test/e2e -count=1 -timeout 90m -v
 
 .PHONY: e2e
-e2e: build $(helm) ## Run all end-to-end tests, without and with Sluice; update docs/proof.md
-	$(e2e_test) . -args -proof $(CURDIR)/docs/proof.md
+e2e: build $(helm) ## Run all end-to-end tests, without and with Sluice; update docs/testing.md
+	$(e2e_test) . -args -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-connections
-e2e-connections: ## Compare can-connect with real traffic, and update docs/proof.md; SCENARIOS=REGEXP selects some
-	$(e2e_test) -run TestCanConnectAgrees . -args -proof $(CURDIR)/docs/proof.md -scenarios '$(SCENARIOS)' -scenario-files $(CURDIR)/bin/scenarios
+e2e-connections: ## Compare can-connect with real traffic, and update docs/testing.md; SCENARIOS=REGEXP selects some
+	$(e2e_test) -run TestCanConnectAgrees . -args -proof $(CURDIR)/docs/testing.md -scenarios '$(SCENARIOS)' -scenario-files $(CURDIR)/bin/scenarios
 
 # The halves without Sluice run only if the change touches these tests or their cluster. A failed
 # test is retried once, alone, in case the machine was busy.
@@ -98,44 +98,44 @@ default_repository := ghcr.io/sluice-dev/sluice
 
 # 976e3f8 is installed with its default image and 5e3bb6e with a pinned one, as their READMEs say.
 .PHONY: e2e-operations
-e2e-operations: cluster $(foreach revision,976e3f8 5e3bb6e,bin/releases/$(revision)/bin/sluice-principal.jar) ## Change and upgrade examples/identity under load; update docs/proof.md
+e2e-operations: cluster $(foreach revision,976e3f8 5e3bb6e,bin/releases/$(revision)/bin/sluice-principal.jar) ## Change and upgrade examples/identity under load; update docs/testing.md
 	@$(cluster_command) load $(default_repository):0.1.0 $(call release_image,976e3f8)
 	@$(cluster_command) load $(default_repository):$(VERSION) $(cluster_image)
 	@$(cluster_command) load sluice:5e3bb6e $(call release_image,5e3bb6e)
-	$(e2e_test) -run TestRoutineOperations . -args -releases $(CURDIR)/bin/releases -proof $(CURDIR)/docs/proof.md
+	$(e2e_test) -run TestRoutineOperations . -args -releases $(CURDIR)/bin/releases -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-roles
-e2e-roles: cluster ## Grant and revoke with Roles under load and through outages; update docs/proof.md
-	$(e2e_test) -run 'TestRoles$$' . -args -roles -proof $(CURDIR)/docs/proof.md
+e2e-roles: cluster ## Grant and revoke with Roles under load and through outages; update docs/testing.md
+	$(e2e_test) -run 'TestRoles$$' . -args -roles -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-ambient
-e2e-ambient: cluster ## Connect Kafka clients over HBONE, as ambient clients do; update docs/proof.md
-	$(e2e_test) -run TestAmbientClients . -args -ambient -proof $(CURDIR)/docs/proof.md
+e2e-ambient: cluster ## Connect Kafka clients over HBONE, as ambient clients do; update docs/testing.md
+	$(e2e_test) -run TestAmbientClients . -args -ambient -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-restart
-e2e-restart: cluster ## Restart Kafka and ZooKeeper under load with sluice restart; update docs/proof.md
-	$(e2e_test) -run TestSafeRestart . -args -restart -proof $(CURDIR)/docs/proof.md
+e2e-restart: cluster ## Restart Kafka and ZooKeeper under load with sluice restart; update docs/testing.md
+	$(e2e_test) -run TestSafeRestart . -args -restart -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-identity-commands
-e2e-identity-commands: cluster ## Enable, rotate and disable mesh identity under load, killing each command once; update docs/proof.md
-	$(e2e_test) -run TestIdentityCommands . -args -identity-commands -proof $(CURDIR)/docs/proof.md
+e2e-identity-commands: cluster ## Enable, rotate and disable mesh identity under load, killing each command once; update docs/testing.md
+	$(e2e_test) -run TestIdentityCommands . -args -identity-commands -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-networks
-e2e-networks: cluster ## Write to Kafka from another Istio network through an east-west gateway; update docs/proof.md
-	$(e2e_test) -run TestClientOnAnotherNetwork . -args -networks -proof $(CURDIR)/docs/proof.md
+e2e-networks: cluster ## Write to Kafka from another Istio network through an east-west gateway; update docs/testing.md
+	$(e2e_test) -run TestClientOnAnotherNetwork . -args -networks -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-failover
-e2e-failover: cluster ## Run the failover guide with MirrorMaker 2; update docs/proof.md
-	$(e2e_test) -run 'TestFailover$$' . -args -failover -proof $(CURDIR)/docs/proof.md
+e2e-failover: cluster ## Run the failover guide with MirrorMaker 2; update docs/testing.md
+	$(e2e_test) -run 'TestFailover$$' . -args -failover -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-wasm
-e2e-wasm: cluster ## Run Wasm filters alongside mesh identity, and measure their cost; update docs/proof.md
-	$(e2e_test) -run TestWasmPlugin . -args -wasm -proof $(CURDIR)/docs/proof.md
+e2e-wasm: cluster ## Run Wasm filters alongside mesh identity, and measure their cost; update docs/testing.md
+	$(e2e_test) -run TestWasmPlugin . -args -wasm -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-old-producers
-e2e-old-producers: cluster ## Write with old producers and with partition ACLs in the mesh; update docs/proof.md
+e2e-old-producers: cluster ## Write with old producers and with partition ACLs in the mesh; update docs/testing.md
 	@$(cluster_command) old-producers
-	$(e2e_test) -run TestOldProducersAndPartitionACLs . -args -old-producers -proof $(CURDIR)/docs/proof.md
+	$(e2e_test) -run TestOldProducersAndPartitionACLs . -args -old-producers -proof $(CURDIR)/docs/testing.md
 
 .PHONY: e2e-perf
 e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write docs/throughput.md

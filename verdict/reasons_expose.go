@@ -71,7 +71,7 @@ var exposeReasons = []Reason{
 		Why: "The gateway uses TLS passthrough, so that it can route by SNI and the broker can authenticate clients. If it " +
 			"terminated TLS, all clients would share the gateway's identity, and the Gateway would need a separate server " +
 			"per broker.",
-		Do: "Give the brokers a keystore whose certificate covers their gateway hostnames. Set ssl.keystore.location for all listeners, or listener.name.outside.ssl.keystore.location. See docs/outside.md for an example.",
+		Do: "Give the brokers a keystore whose certificate covers their gateway hostnames. Set ssl.keystore.location for all listeners, or listener.name.outside.ssl.keystore.location. See docs/external-access.md for an example.",
 	},
 	{
 		Code: ExposeOperator, Outcome: OutcomeSkip,
@@ -79,7 +79,7 @@ var exposeReasons = []Reason{
 		Why:   "The operator generates the broker config from its resource. Changes to the pod are either ignored or trigger a restart.",
 		Do: "Add the listener to the resource. With the annotation sluice.dev/expose, sluice inject does this for the Kafka " +
 			"resources of Strimzi and Confluent for Kubernetes. Koperator has externalListeners, which use its own " +
-			"gateways. See docs/outside.md.",
+			"gateways. See docs/external-access.md.",
 	},
 	{
 		Code: ExposeUnknownValue, Outcome: OutcomeSkip,

@@ -29,7 +29,7 @@ var rackReasons = []Reason{
 		Title: "Rack awareness cannot be enabled on a namespace",
 		Why: "A namespace annotation does not restart running pods, so brokers would get racks one by one as they happen to " +
 			"be evicted. A cluster in which only some brokers have a rack is worse off than one without racks.",
-		Do: "Annotate the brokers' pod template with sluice.dev/rack: enforce, which restarts all of them. See docs/zones.md.",
+		Do: "Annotate the brokers' pod template with sluice.dev/rack: enforce, which restarts all of them. See docs/racks.md.",
 	},
 	{
 		Code: RackNoRoute, Outcome: OutcomeSkip,
@@ -38,7 +38,7 @@ var rackReasons = []Reason{
 			"variable would replace entirely.",
 		Do: "Set the property at the location in the message. Kafka 3.5 and later can read it from a variable, with " +
 			"config.providers=env, config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider " +
-			"and broker.rack=${env:ZONE}. See docs/zones.md.",
+			"and broker.rack=${env:ZONE}. See docs/racks.md.",
 	},
 	{
 		Code: RackNoUse, Outcome: OutcomeSkip,
@@ -68,7 +68,7 @@ var rackReasons = []Reason{
 		Title: "Enabled fetching from a replica in the consumer's zone",
 		Why: "With RackAwareReplicaSelector, a consumer that sets client.rack fetches from an in-sync replica in the same " +
 			"zone, which reduces cross-zone cost and latency. Other consumers keep fetching from the leader.",
-		Do: "Set client.rack in the consumers. See docs/zones.md.",
+		Do: "Set client.rack in the consumers. See docs/racks.md.",
 	},
 	{
 		Code: RackSet, Outcome: OutcomeChange,
@@ -76,7 +76,7 @@ var rackReasons = []Reason{
 		Why:   whyRack + " Sluice sets broker.rack for brokers, client.rack for Connect's consumers, and for operator-managed pods the variable that the resource refers to.",
 		Do: "Do not create topics until every broker has restarted. While only some brokers have a rack, they get most new " +
 			"partitions, and in ZooKeeper mode topic creation fails. Existing replicas are not moved automatically. See " +
-			"docs/zones.md.",
+			"docs/racks.md.",
 	},
 	{
 		Code: RackUnknownValue, Outcome: OutcomeSkip,

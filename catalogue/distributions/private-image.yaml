@@ -11,7 +11,7 @@
 name: private-image
 title: Private images
 product: any
-reference: https://github.com/sluice-dev/sluice/blob/main/docs/decisions.md#private-images
+reference: https://github.com/sluice-dev/sluice/blob/main/docs/configuration.md#private-images
 
 kraftVariables:
   - KAFKA_PROCESS_ROLES

@@ -1,6 +1,6 @@
 # Default values. docs/values.md is generated from these comments.
 
-# -- Overrides the name of all objects, which defaults to the release name, also in a [subchart](introduction.md#use-the-chart-as-a-subchart).
+# -- Overrides the name of all objects, which defaults to the release name, also in a [subchart](install.md#use-the-chart-as-a-subchart).
 fullnameOverride: ""
 # -- Labels to add to all objects.
 commonLabels: {}
@@ -55,7 +55,7 @@ settings:
     timeout: 3m
 
 initOrdering:
-  # -- Make pods [wait for their dependencies](decisions.md#what-starts-after-kafka), using the webhook's own image, which follows upgrades. Pods in every Kafka namespace must be able to pull it; for a private registry, set `settings.images.pullSecrets`.
+  # -- Make pods [wait for their dependencies](configuration.md#init-ordering), using the webhook's own image, which follows upgrades. Pods in every Kafka namespace must be able to pull it; for a private registry, set `settings.images.pullSecrets`.
   enabled: false
 
 shutdownOrder:

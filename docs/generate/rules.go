@@ -36,7 +36,7 @@ func (p pages) addRules() {
 		page.heading(2, "Versions")
 		page.paragraph(rule.Versions)
 		if rollout := rule.Rollout(); rollout != "" {
-			page.paragraph(rollout + " See [New rules](../../decisions.md#new-rules).")
+			page.paragraph(rollout + " See [New rules](../../configuration.md#new-rules).")
 		}
 		page.heading(2, "References")
 		page.paragraph("<" + rule.Source + ">")

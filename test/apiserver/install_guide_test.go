@@ -23,14 +23,14 @@ const root = "../.."
 // installationBlocks returns the shell blocks of the install guide's main section.
 func installationBlocks(t *testing.T) []string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(root, "docs", "introduction.md"))
+	text, err := os.ReadFile(filepath.Join(root, "docs", "install.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, section, ok := strings.Cut(string(text), "\n## Install the webhook\n")
 	section, _, ends := strings.Cut(section, "\n## ")
 	if !ok || !ends {
-		t.Fatal("docs/introduction.md has no section \"Install the webhook\"")
+		t.Fatal("docs/install.md has no section \"Install the webhook\"")
 	}
 	var blocks []string
 	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {

@@ -1,4 +1,4 @@
-// Package integrations runs Sluice in the third-party tools that docs/files.md describes: manifest
+// Package integrations runs Sluice in the third-party tools that docs/ci.md describes: manifest
 // renderers and pull request checks.
 package integrations
 

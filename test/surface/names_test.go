@@ -298,18 +298,14 @@ func topLevelNames(file *ast.File) (identifiers []*ast.Ident) {
 	return identifiers
 }
 
-// addPages adds every page of the manual, and the anchors of the README and the guides. Messages
-// and alerts of released versions link to them.
+// addPages adds the pages of rules and reasons, whose URLs reports derive from a code, and the
+// links to the manual that the product prints. All other pages and headings may be renamed.
 func (n *names) addPages(t *testing.T) {
 	t.Helper()
-	for name, page := range docs.Files(t, `^(README|docs/.*)\.md$`) {
+	for name := range docs.Files(t, `^docs/(rules|reasons)/.*\.md$`) {
 		n.add("page", name)
-		if generated := strings.HasPrefix(page, "<!--"); generated || strings.Count(path.Dir(name), "/") > 0 {
-			continue
-		}
-		// The first anchor is the title: a link to a missing one also opens the top of the page.
-		for _, anchor := range docs.Anchors(page)[1:] {
-			n.add("anchor", name+"#"+anchor)
-		}
+	}
+	for link := range docs.PrintedLinks(t) {
+		n.add("link", link)
 	}
 }

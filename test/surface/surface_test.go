@@ -1,5 +1,5 @@
 // Package surface checks that no released name is removed: commands, flags, codes, output fields,
-// settings, chart values, annotations, metrics, plugin classes, and the manual's pages and anchors.
+// settings, chart values, annotations, metrics, plugin classes, and printed links to the manual.
 // It also checks that no Go name is added outside internal/; test/api checks the signatures.
 package surface
 
@@ -30,7 +30,15 @@ func releasedNames(t *testing.T) []string {
 
 func TestReleasedNamesStillExist(t *testing.T) {
 	before, current := releasedNames(t), surface(t)
+	pages := docs.Files(t, `\.md$`)
 	for _, name := range before {
+		// The product may stop printing a link, but installed versions still do.
+		if link, ok := strings.CutPrefix(name, "link "); ok {
+			if err := docs.Resolve(pages, link); err != nil {
+				t.Errorf("a released version prints a link to %v; keep an anchor or a page that points to the new place", err)
+			}
+			continue
+		}
 		// A type may become an alias and keep its members, which only test/api can see.
 		if _, found := slices.BinarySearch(current, name); !found && !strings.HasPrefix(name, "go-member ") {
 			t.Errorf("%s was released and no longer exists; keep it alongside its replacement", name)

@@ -80,7 +80,7 @@ func (s *clientSearch) addPool(ctx context.Context, p *pool, next prediction, ac
 	}
 	for _, port := range pods.Look(ctx, current.Workload, s.State).Ports {
 		if s.enabling && port.Outside != "" && slices.Contains(nodeidentity.Ports(next[p.set.Name].Pod), port.Number) {
-			add(&s.lockedOut, "clients outside the mesh on port %d of %s, which is exposed (%s): they have no mesh identity; see docs/outside.md", port.Number, p, port.Outside)
+			add(&s.lockedOut, "clients outside the mesh on port %d of %s, which is exposed (%s): they have no mesh identity; see docs/external-access.md", port.Number, p, port.Outside)
 		}
 	}
 	switch unseen := slices.Concat(before.Unseen, after.Unseen); {

@@ -20,7 +20,7 @@ package sluice.mesh
 #   fix: |
 #     Set the source to an address that is unique to the remote cluster, such as a differently
 #     named Service or its brokers' gateway hostnames. See the multi-cluster section of
-#     docs/outside.md.
+#     docs/external-access.md.
 #   versions: MirrorMaker 2, all versions.
 #   source: https://kafka.apache.org/documentation/#georeplication
 findings contains {
