@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -15,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/webhook"
 )
@@ -24,7 +26,9 @@ type installOptions struct {
 	release charts.Release
 	values  []string
 	set     setFlags
-	dryRun  bool
+	dryRun  kube.DryRun
+	// wait is how long to wait for the webhook to answer, and timeout limits the whole command. Both may be 0.
+	wait, timeout time.Duration
 	// kubernetes is the Kubernetes version that a dry run renders for.
 	kubernetes string
 	cluster    webhook.Cluster
@@ -32,51 +36,44 @@ type installOptions struct {
 
 func installCommand(a *app.App) *cobra.Command {
 	i := installOptions{release: charts.Release{Name: "sluice", Service: "sluice", Program: a.Released, Build: a.ImageTag}}
+	var wait waitFlag
 	command := &cobra.Command{
 		Use:   "install",
 		Short: "Install or upgrade the webhook",
-		Long: `Install the webhook from the built-in Helm chart: a namespace, the webhook
-Deployment with its RBAC objects, and the webhook configurations. See
-docs/values.md for the chart values.
+		Long: `Install the webhook from the built-in Helm chart; docs/values.md lists its
+values. Run the command again to upgrade. Your values are stored in the cluster:
+--set adds to them, with Helm's syntax, and -f replaces them. An upgrade checks
+for conflicts before its first write, and prints what changes.
 
-Run the command again to upgrade. Your values are stored in the cluster: --set
-adds to them, and -f replaces them. An upgrade checks for conflicts before its
-first write, prints what changes, and deletes the objects that the new values no
-longer render.
+With --wait, the command returns once the new webhook pods answer admission
+requests. If they do not in time, it exits with 1 and leaves them installed.
 
---set and its variants have Helm's syntax and precedence. --set also accepts a
-YAML value, such as [9092] or {a: b}, and KEY= alone removes a value.
+--dry-run prints the objects without contacting a cluster, so it ignores stored
+values. --dry-run=server uses them, and prints what an upgrade would change.`,
+		Example: `  # Install or upgrade, and wait until the webhook answers
+  sluice install --wait 2m
 
-The default image tag is the version of this program. If another version pinned
-image.tag or image.digest, the upgrade stops until you select an image; see
-docs/upgrades.md.
+  # Report changes to pods without making them, and use your own image
+  sluice install --set settings.mode=shadow \
+    --set image.repository=example.com/sluice,image.tag=v1
 
-With --dry-run, the objects are printed without contacting a cluster, so stored
-values are not used. They are rendered for Kubernetes 1.36 unless you set
---kube-version.`,
-		Example: `  # Render the objects and apply them with kubectl
-  sluice install --dry-run | kubectl apply -f -
+  # Preview an upgrade with new values
+  sluice install -f values.yaml --dry-run=server
 
-  # Install in shadow mode, which reports changes without making them
-  sluice install --set settings.mode=shadow
-
-  # Set several values, and a list
-  sluice install --set image.repository=example.com/sluice,image.tag=v1 \
-    --set 'imagePullSecrets={registry}'
-
-  # Install without webhook pods; an admission policy makes the simple changes
-  sluice install --set replicas=0
-
-  # Upgrade to this version, keeping the stored values
-  sluice install`,
-		Args:              cobra.NoArgs,
+  # Render the objects and apply them with kubectl
+  sluice install --dry-run | kubectl apply -f -`,
+		Args:              wait.takeArgument,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
+			i.wait = wait.limit(i.timeout)
 			return runInstall(ctx, a, &i)
 		}),
 	}
 	flags := command.Flags()
-	flags.BoolVar(&i.dryRun, "dry-run", false, "print the objects without contacting a cluster; ignores stored values")
+	i.dryRun.AddTo(flags, "change nothing; `MODE` client prints the objects, and server the changes")
+	app.Complete(command, "dry-run", "client", "server", "none")
+	flags.VarPF(&wait, "wait", "", "wait until the webhook answers, for `DURATION` if given, or else for --timeout or 5m").NoOptDefVal = "true"
+	flags.DurationVar(&i.timeout, "timeout", 0, "give up after this `DURATION`, including --wait")
 	flags.StringVar(&i.kubernetes, "kube-version", "", "Kubernetes `VERSION` that --dry-run renders for (default 1.36)")
 	flags.StringVarP(&i.release.Namespace, "namespace", "n", "sluice-system", "`NAMESPACE` to install the webhook in")
 	flags.StringVar(&i.release.Name, "name", i.release.Name, "`NAME` of the installation and its objects")
@@ -95,10 +92,10 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 	if err != nil {
 		return err
 	}
-	if i.kubernetes != "" && !i.dryRun {
-		return errors.New("--kube-version requires --dry-run; otherwise the available APIs are detected from the cluster")
+	if i.kubernetes != "" && i.dryRun != kube.DryRunClient {
+		return errors.New("--kube-version requires --dry-run=client; otherwise the available APIs are detected from the cluster")
 	}
-	if i.dryRun {
+	if i.dryRun == kube.DryRunClient {
 		if i.release.Lacked, err = charts.LackedBy(i.kubernetes); err != nil {
 			return fmt.Errorf("--kube-version: %w", err)
 		}
@@ -113,25 +110,23 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 	if err != nil {
 		return err
 	}
-	if i.release.Lacked, err = unsupportedKinds(installer); err != nil {
-		return err
-	}
-	if i.release.OpenShift, err = installer.Knows(schema.FromAPIVersionAndKind("security.openshift.io/v1", "SecurityContextConstraints")); err != nil {
-		return err
-	}
-	u := &upgrade{app: a, release: i.release, cluster: i.cluster, installer: installer, flags: set, fromFile: len(i.values) > 0}
-	if err := u.load(ctx, given); err != nil {
-		return err
-	}
-	if !u.fromFile {
-		before, err := u.userValues()
-		if err != nil {
-			return err
+	u := &upgrade{app: a, release: i.release, cluster: i.cluster, installer: installer, flags: set, fromFile: len(i.values) > 0, dryRun: i.dryRun.Enabled()}
+	begin := time.Now()
+	var next charts.Installed
+	err = withTimeout(ctx, i.timeout, func(ctx context.Context) (err error) {
+		if given, err = u.values(ctx, given); err == nil {
+			next, err = u.run(ctx, given)
 		}
-		given = charts.Overlay(before, given)
+		return err
+	})
+	if err != nil || i.wait == 0 || u.dryRun {
+		return err
 	}
-	warnUnreleasedImage(a, i.release, given)
-	return u.run(ctx, u.keepDenyScope(given))
+	wait := i.wait
+	if i.timeout > 0 {
+		wait = min(wait, i.timeout-time.Since(begin))
+	}
+	return u.await(ctx, next, given, wait)
 }
 
 // warnUnreleasedImage warns that a development build may have no published image, unless the values

@@ -3,10 +3,13 @@ package cluster
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/webhook"
 )
 
@@ -15,7 +18,8 @@ const identityPage = "https://github.com/sluice-dev/sluice/blob/main/docs/identi
 
 func uninstallCommand(a *app.App) *cobra.Command {
 	var name string
-	var dryRun bool
+	var dryRun kube.DryRun
+	var timeout time.Duration
 	var cluster webhook.Cluster
 	command := &cobra.Command{
 		Use:   "uninstall",
@@ -44,22 +48,28 @@ docs/identity-migration.md.`,
 			if err != nil {
 				return err
 			}
-			dependents, err := installer.Relying(ctx, "", 0)
-			if err != nil {
-				return err
-			}
-			if dependents != "" {
-				a.Warn(fmt.Errorf("mesh identity is in use by %s; running pods are not affected, but without Sluice a new pod is denied unless "+
-					"its manifest includes mesh identity; migrate them back to plaintext first: %s", dependents, identityPage))
-			}
-			if dryRun {
+			if dryRun.Enabled() {
 				installer = installer.Trying()
 			}
-			return installer.Remove(ctx, name)
+			return withTimeout(ctx, timeout, func(ctx context.Context) error { return uninstall(ctx, a, installer, name) })
 		}),
 	}
-	command.Flags().BoolVar(&dryRun, "dry-run", false, "print what would be removed without removing it")
+	dryRun.AddTo(command.Flags(), "print what would be removed; `MODE` client and server both ask the cluster")
+	app.Complete(command, "dry-run", "client", "server", "none")
+	command.Flags().DurationVar(&timeout, "timeout", 0, "give up after this `DURATION`")
 	command.Flags().StringVar(&name, "name", "sluice", "`NAME` of the installation and its objects")
 	Flags(command, &cluster)
 	return command
+}
+
+func uninstall(ctx context.Context, a *app.App, installer *install.Installer, name string) error {
+	dependents, err := installer.Relying(ctx, "", 0)
+	if err != nil {
+		return err
+	}
+	if dependents != "" {
+		a.Warn(fmt.Errorf("mesh identity is in use by %s; running pods are not affected, but without Sluice a new pod is denied unless "+
+			"its manifest includes mesh identity; migrate them back to plaintext first: %s", dependents, identityPage))
+	}
+	return installer.Remove(ctx, name)
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/ops/install"
@@ -25,9 +27,32 @@ type upgrade struct {
 	// flags are the values of --set and its variants. fromFile reports that -f replaces the stored values.
 	flags    map[string]any
 	fromFile bool
+	dryRun   bool
 	// installed is inferred from the live objects. stored is what the last install saved, or nil.
 	installed charts.Installed
 	stored    *charts.Stored
+}
+
+// values reads the cluster, and returns the given values combined with those of its installation.
+func (u *upgrade) values(ctx context.Context, given map[string]any) (_ map[string]any, err error) {
+	if u.release.Lacked, err = unsupportedKinds(u.installer); err != nil {
+		return nil, err
+	}
+	if u.release.OpenShift, err = u.installer.Knows(schema.FromAPIVersionAndKind("security.openshift.io/v1", "SecurityContextConstraints")); err != nil {
+		return nil, err
+	}
+	if err := u.load(ctx, given); err != nil {
+		return nil, err
+	}
+	if !u.fromFile {
+		before, err := u.userValues()
+		if err != nil {
+			return nil, err
+		}
+		given = charts.Overlay(before, given)
+	}
+	warnUnreleasedImage(u.app, u.release, given)
+	return u.keepDenyScope(given), nil
 }
 
 // load reads the current installation. Its name may be overridden by the given or stored values.
@@ -106,20 +131,31 @@ func (u *upgrade) userValues() (map[string]any, error) {
 	return u.installed.Given()
 }
 
-// run checks for conflicts and then installs with the given values.
-func (u *upgrade) run(ctx context.Context, given map[string]any) error {
+// run installs with the given values, and returns the resulting installation.
+func (u *upgrade) run(ctx context.Context, given map[string]any) (next charts.Installed, err error) {
 	given, warnings, err := u.checkImage(given)
 	if err != nil {
-		return err
+		return next, err
 	}
 	text, err := renderAll(u.release, given)
 	if err != nil {
-		return err
+		return next, err
 	}
-	next, err := charts.ReadText(u.release, text, given)
-	if err != nil {
-		return err
+	if next, err = charts.ReadText(u.release, text, given); err != nil {
+		return next, err
 	}
+	if err := u.apply(ctx, given, next, text); err != nil {
+		return next, err
+	}
+	for _, warning := range append(warnings, u.podImageWarnings(next)...) {
+		u.app.Warn(warning)
+	}
+	_, err = fmt.Fprint(u.app.Stdout, mutatorSummary(next))
+	return next, err
+}
+
+// apply checks for conflicts, prints the changes and then writes the objects in text.
+func (u *upgrade) apply(ctx context.Context, given map[string]any, next charts.Installed, text []byte) error {
 	changes, err := u.changes(given, next)
 	if err != nil {
 		return err
@@ -136,8 +172,15 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 			return err
 		}
 	}
+	write, reverted := u.installer.Apply, "reverted "
+	if u.dryRun {
+		write, reverted = u.installer.Preview, "would have reverted "
+		for _, namespace := range prepared.Unchecked {
+			u.app.Warn(fmt.Errorf("the API server cannot check the objects in namespace %s, because it does not exist yet", namespace))
+		}
+	}
 	for _, taken := range prepared.Taken {
-		if _, err := fmt.Fprintln(u.app.Stdout, "reverted "+taken); err != nil {
+		if _, err := fmt.Fprintln(u.app.Stdout, reverted+taken); err != nil {
 			return err
 		}
 	}
@@ -146,20 +189,16 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 			return err
 		}
 	}
-	if err := u.installer.Apply(ctx, prepared.Text); err != nil {
+	if err := write(ctx, prepared.Text); err != nil {
 		return err
 	}
-	if u.installed.Service == "Helm" {
+	if u.installed.Service == "Helm" && !u.dryRun {
 		u.app.Warn(fmt.Errorf("these objects also belong to a Helm release, and helm uninstall would delete them; to remove the release record, run: kubectl -n %s delete secret -l owner=helm,name=%s", u.release.Namespace, u.release.Name))
 	}
 	for _, delayed := range prepared.Delayed {
 		u.app.Warn(errors.New(delayed))
 	}
-	for _, warning := range append(warnings, u.podImageWarnings(next)...) {
-		u.app.Warn(warning)
-	}
-	_, err = fmt.Fprint(u.app.Stdout, mutatorSummary(next))
-	return err
+	return nil
 }
 
 // skippedKinds describes the objects that are skipped because the cluster does not serve their

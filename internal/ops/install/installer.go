@@ -57,6 +57,27 @@ func New(ctx context.Context, cluster kube.Cluster, kinds []schema.GroupVersionK
 // created them. It then prunes the installation's objects that are not in the stream, since a
 // leftover policy would keep denying pods.
 func (i *Installer) Apply(ctx context.Context, text []byte) error {
+	return i.replace(ctx, text, i.write)
+}
+
+// Preview reports what Apply would do with objects that Prepare has already sent as a dry run.
+func (i *Installer) Preview(ctx context.Context, text []byte) error {
+	return i.Trying().replace(ctx, text, func(context.Context, *unstructured.Unstructured) error { return nil })
+}
+
+func (i *Installer) write(ctx context.Context, object *unstructured.Unstructured) error {
+	err := i.pruneWebhooks(ctx, object)
+	if err == nil {
+		err = i.adopt(ctx, object)
+	}
+	if err == nil {
+		_, err = i.put(ctx, object)
+	}
+	return err
+}
+
+// replace calls write for each document, and prunes the installation's other objects.
+func (i *Installer) replace(ctx context.Context, text []byte, write func(context.Context, *unstructured.Unstructured) error) error {
 	installation, applied := "", map[string]bool{}
 	for document := range strings.SplitSeq(strings.TrimPrefix(string(text), "---\n"), "\n---\n") {
 		object := &unstructured.Unstructured{}
@@ -64,13 +85,7 @@ func (i *Installer) Apply(ctx context.Context, text []byte) error {
 			return err
 		}
 		name := displayName(object)
-		err := i.pruneWebhooks(ctx, object)
-		if err == nil {
-			err = i.adopt(ctx, object)
-		}
-		if err == nil {
-			_, err = i.put(ctx, object)
-		}
+		err := write(ctx, object)
 		what := "applied " + name
 		if left := (*leftAloneError)(nil); errors.As(err, &left) {
 			what, err = "left "+name+" unchanged: "+left.Error(), nil

@@ -26,6 +26,8 @@ type Prepared struct {
 	Taken []string
 	// Delayed lists the Deployments whose new pods must wait for quota.
 	Delayed []string
+	// Unchecked lists the namespaces that do not exist yet, in which no dry run is possible.
+	Unchecked []string
 }
 
 // Prepare checks, without writing, that the cluster accepts a stream of YAML documents. Objects in
@@ -72,6 +74,7 @@ func (i *Installer) Prepare(ctx context.Context, text []byte, optional []string)
 		}
 		if object.GetKind() == "Namespace" && errors.Is(i.namespace(ctx, object.GetName()), errMissing) {
 			namespaces[object.GetName()] = errPending
+			prepared.Unchecked = append(prepared.Unchecked, object.GetName())
 		}
 		prepared.Text = append(prepared.Text, "---\n"+strings.TrimSuffix(document, "\n")+"\n"...)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"sync"
 	"time"
@@ -29,6 +30,9 @@ type Verified struct {
 // errNotReceived means that the webhook did not process the test pod.
 var errNotReceived = errors.New("the webhook did not receive the test ZooKeeper pod: its pods are not ready, the namespace is excluded, or the " +
 	"webhook configuration does not point to it; run sluice audit for details")
+
+// unreachable matches the API server's error for a webhook that is down and has the failure policy Fail.
+var unreachable = regexp.MustCompile(`failed calling webhook "[^"]*\.sluice\.dev"`)
 
 // errUnchanged is the equivalent for an installation with only the admission policy.
 var errUnchanged = errors.New("the test ZooKeeper pod was not patched: no webhook is installed, and the admission policy is missing, excludes " +
@@ -77,6 +81,9 @@ func verifyOnce(ctx context.Context, c client.Client, namespace string, warnings
 	if err != nil {
 		if strings.Contains(err.Error(), NotReviewedPrefix) {
 			return Verified{}, errNotReceived
+		}
+		if unreachable.MatchString(err.Error()) {
+			return Verified{}, fmt.Errorf("%w: %w", errNotReceived, err)
 		}
 		if strings.Contains(err.Error(), "exceeded quota") {
 			// Quotas are checked last, so the webhook has already responded.
