@@ -154,18 +154,19 @@ func renderAll(release charts.Release, given map[string]any) ([]byte, error) {
 	return slices.Concat(namespace, stored, objects), err
 }
 
-// unsupportedKinds returns the chart's optional kinds that the cluster does not serve.
-func unsupportedKinds(installer *install.Installer) (kinds []charts.Kind, err error) {
+// detectCluster records in release which optional APIs the cluster serves.
+func detectCluster(installer *install.Installer, release *charts.Release) (err error) {
 	for kind := range charts.Optional {
 		known, err := installer.Knows(schema.FromAPIVersionAndKind(kind.APIVersion, kind.Name))
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if !known {
-			kinds = append(kinds, kind)
+			release.Lacked = append(release.Lacked, kind)
 		}
 	}
-	return kinds, nil
+	release.OpenShift, err = installer.Knows(schema.FromAPIVersionAndKind("security.openshift.io/v1", "SecurityContextConstraints"))
+	return err
 }
 
 // checkName returns an error if the flag's value is not a valid DNS label.

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/cli/app"
@@ -34,11 +33,8 @@ type upgrade struct {
 }
 
 // values reads the cluster, and returns the given values combined with those of its installation.
-func (u *upgrade) values(ctx context.Context, given map[string]any) (_ map[string]any, err error) {
-	if u.release.Lacked, err = unsupportedKinds(u.installer); err != nil {
-		return nil, err
-	}
-	if u.release.OpenShift, err = u.installer.Knows(schema.FromAPIVersionAndKind("security.openshift.io/v1", "SecurityContextConstraints")); err != nil {
+func (u *upgrade) values(ctx context.Context, given map[string]any) (map[string]any, error) {
+	if err := detectCluster(u.installer, &u.release); err != nil {
 		return nil, err
 	}
 	if err := u.load(ctx, given); err != nil {

@@ -56,7 +56,7 @@ func read(ctx context.Context, reader client.Reader, c component) *running {
 // neither its Deployment nor its pods can be read.
 func (r *running) unavailable() string {
 	missing := apierrors.IsNotFound(r.deploymentUnread)
-	if r.deployment.Status.ReadyReplicas > 0 || slices.ContainsFunc(r.pods, isReady) || r.deploymentUnread != nil && !missing && r.podsUnread != nil {
+	if r.deployment.Status.ReadyReplicas > 0 || slices.ContainsFunc(r.pods, IsReady) || r.deploymentUnread != nil && !missing && r.podsUnread != nil {
 		return ""
 	}
 	why := fmt.Sprintf("has no ready pod; see kubectl -n %s get pods,events", r.key.Namespace)
@@ -69,7 +69,8 @@ func (r *running) unavailable() string {
 	return fmt.Sprintf("the %s is unavailable: Deployment %s %s", r.title, r.key, why)
 }
 
-func isReady(pod corev1.Pod) bool { //nolint:gocritic // the signature that slices.ContainsFunc needs
+// IsReady reports whether a pod is ready and not being deleted.
+func IsReady(pod corev1.Pod) bool { //nolint:gocritic // the signature that slices.ContainsFunc needs
 	return pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 	})

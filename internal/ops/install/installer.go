@@ -84,7 +84,7 @@ func (i *Installer) replace(ctx context.Context, text []byte, write func(context
 		if err := yaml.Unmarshal([]byte(document), &object.Object); err != nil {
 			return err
 		}
-		name := displayName(object)
+		name := DisplayName(object)
 		err := write(ctx, object)
 		what := "applied " + name
 		if left := (*leftAloneError)(nil); errors.As(err, &left) {
@@ -134,7 +134,7 @@ func (i *Installer) remove(ctx context.Context, installation string, keep map[st
 		for at := range list.Items {
 			object := &list.Items[at]
 			object.SetGroupVersionKind(kind)
-			name := displayName(object)
+			name := DisplayName(object)
 			if keep[name] {
 				continue
 			}
@@ -215,8 +215,8 @@ func nameIn(webhook any) any {
 	return fields["name"]
 }
 
-// displayName formats an object's kind, name and namespace for messages.
-func displayName(object client.Object) string {
+// DisplayName formats an object's kind, name and namespace for messages.
+func DisplayName(object client.Object) string {
 	name := strings.ToLower(object.GetObjectKind().GroupVersionKind().Kind) + " " + object.GetName()
 	if object.GetNamespace() != "" {
 		name += " in " + object.GetNamespace()

@@ -41,7 +41,7 @@ func (i *Installer) Prepare(ctx context.Context, text []byte, optional []string)
 		if err := yaml.Unmarshal([]byte(document), &object.Object); err != nil {
 			return nil, err
 		}
-		name, namespace := displayName(object), object.GetNamespace()
+		name, namespace := DisplayName(object), object.GetNamespace()
 		if _, looked := namespaces[namespace]; !looked {
 			namespaces[namespace] = i.namespace(ctx, namespace)
 		}
