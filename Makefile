@@ -52,12 +52,8 @@ release: principal ## Build all release artifacts into dist/; PUSH=NAME:TAG push
 	$(GO) run -C release . -out $(CURDIR)/dist -version $(VERSION) -archives -push '$(PUSH)'
 
 .PHONY: demo
-demo: build ## Show inject and check on examples/, without a cluster
-	@$(call show,bin/sluice inject --diff examples/zookeeper.yaml)
-	@$(call show,bin/sluice check examples)
-
-# check reports a finding in the examples, so it exits with 1.
-show = echo && echo '$$ $(1)' && { $(1) 2>&1 || test $$? -eq 1; }
+demo: build ## Run the webhook on built-in pods, without a cluster; needs only Go
+	@bin/sluice demo
 
 # The linters include vet, so the tests skip it. BASE overrides the commit to compare with; see
 # test/touched.

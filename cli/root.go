@@ -16,6 +16,7 @@ var commandGroups = []struct {
 	id, title string
 	commands  []string
 }{
+	{"start", "Get started:", []string{"demo"}},
 	{"manifests", "Work with manifests:", []string{"check", "companions", "facts", "inject", "waivers"}},
 	{"troubleshoot", "Inspect, troubleshoot and restart:", []string{"audit", "can-connect", "context", "diagnose", "plan", "restart"}},
 	{"access", "Kafka identity and ACLs:", []string{"acl", "can-i", "identity", "principal", "who-can"}},
@@ -30,7 +31,10 @@ func rootCommand(a *app.App) *cobra.Command {
 		Long: `Sluice patches Kafka and ZooKeeper pods so that they work in an Istio mesh, and
 checks them for misconfigurations. The CLI runs the same code on manifest files
 that the admission webhook runs in the cluster.`,
-		Example: `  # Preview the changes to your manifests
+		Example: `  # See the webhook patch and deny pods; needs no cluster
+  sluice demo
+
+  # Preview the changes to your manifests
   sluice inject --diff manifests/
 
   # Check a Helm chart for misconfigurations
