@@ -2,7 +2,12 @@
 
 GO ?= go
 FUZZTIME ?= 20s
-VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
+# A clean checkout of a tag is that release. Any other build is named after the next release and its
+# commit, as cli/version.go does for go build.
+next_release := $(shell sed -n 's/^appVersion: //p' charts/sluice/Chart.yaml)
+release_tag := $(filter-out %-dirty,$(shell git describe --tags --exact-match --dirty --match 'v*' 2>/dev/null))
+commit := $(shell git describe --always --dirty --abbrev=12 --exclude '*' 2>/dev/null)
+VERSION ?= $(or $(release_tag),$(next_release)-dev$(addprefix -,$(commit)))
 
 export CGO_ENABLED := 0
 # Set for all commands, including tests and linters, because the build cache is keyed by this flag.
@@ -42,6 +47,10 @@ build: ## Build bin/sluice and bin/sluice-wait
 	@mkdir -p bin
 	$(GO) build -ldflags '-s -w -X github.com/sluice-dev/sluice/cli.version=$(VERSION)' -o bin/sluice .
 	$(GO) build -ldflags '-s -w -X main.version=$(VERSION)' -o bin/sluice-wait ./wait/sluice-wait
+
+.PHONY: version
+version: ## Print the version of this build, which is also its image tag
+	@echo $(VERSION)
 
 .PHONY: image
 image: principal ## Build the amd64 and arm64 image with SBOMs, as an OCI layout in dist/image; PUSH=NAME:TAG pushes it; needs a JDK

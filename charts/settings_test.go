@@ -1,13 +1,10 @@
 package charts
 
 import (
-	"io/fs"
 	"reflect"
-	"strings"
 	"testing"
 
 	"github.com/sluice-dev/sluice/pipeline"
-	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -43,17 +40,6 @@ func TestWebhookParsesChartSettings(t *testing.T) {
 	got := read("{settings: {images: {wait: 'ghcr.io/sluice-dev/sluice:v1', registry: mirror, pullSecrets: [pull]}, initOrdering: {timeout: 90s}}}")
 	if got.Images.Wait == "" || got.Images.Registry != "mirror" || len(got.Images.PullSecrets) != 1 || got.InitOrdering.Timeout.Seconds() != 90 {
 		t.Errorf("settings = %+v", got)
-	}
-}
-
-// A rule that is new in a minor version is only audited, so policies.Release must match the chart.
-func TestRulesReleaseMatchesChart(t *testing.T) {
-	text, err := fs.ReadFile(Sluice(), "Chart.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if want := "appVersion: " + policies.Release + "."; !strings.Contains(string(text), want) {
-		t.Errorf("the chart's version does not start with policies.Release, %s; update it for each new minor version", policies.Release)
 	}
 }
 

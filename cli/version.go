@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/findings"
 )
 
 // version is set by the linker for releases; see the Makefile.
@@ -30,7 +31,7 @@ func releasedVersion() string {
 
 var invalidInTag = regexp.MustCompile(`[^\w.-]+`)
 
-// imageTag turns a version into a valid image tag. Go reports versions such as "(devel)" and "v0.2.0+dirty".
+// imageTag turns a version into a valid image tag. make build VERSION=... accepts any text.
 func imageTag(version string) string {
 	return strings.Trim(invalidInTag.ReplaceAllString(version, "-"), "-.")
 }
@@ -77,7 +78,7 @@ the platform.`,
 func (b build) String() string {
 	text := "sluice " + b.Version + " ("
 	if b.Commit != "" {
-		text += b.Commit[:min(len(b.Commit), 12)] + ", "
+		text += b.shortCommit() + ", "
 	}
 	if b.Date != "" {
 		text += b.Date + ", "
@@ -87,8 +88,8 @@ func (b build) String() string {
 
 func readBuild() build {
 	known := build{Version: version, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
-	info, ok := debug.ReadBuildInfo()
-	if ok {
+	var module string
+	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, setting := range info.Settings {
 			switch setting.Key {
 			case "vcs.revision":
@@ -99,12 +100,33 @@ func readBuild() build {
 				known.Modified = setting.Value == "true"
 			}
 		}
-		if known.Version == "" {
-			known.Version = info.Main.Version
-		}
+		module = info.Main.Version
 	}
 	if known.Version == "" {
-		known.Version = "(devel)"
+		known.Version = known.name(module)
 	}
 	return known
 }
+
+// pseudoVersion matches the end of the version that Go gives a commit without a tag.
+var pseudoVersion = regexp.MustCompile(`\d{14}-([0-9a-f]{12})$`)
+
+// name returns the version of a build that make did not name, from Go's version of the module. An
+// upgrade compares it with that of the installed build, so it includes the commit.
+func (b build) name(module string) string {
+	if released.MatchString(module) {
+		return module
+	}
+	name := "v" + findings.Version + "-dev"
+	if b.Commit != "" {
+		name += "-" + b.shortCommit()
+	} else if match := pseudoVersion.FindStringSubmatch(module); match != nil {
+		name += "-" + match[1]
+	}
+	if b.Modified {
+		name += "-dirty"
+	}
+	return name
+}
+
+func (b build) shortCommit() string { return b.Commit[:min(len(b.Commit), 12)] }

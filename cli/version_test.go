@@ -1,6 +1,10 @@
 package cli
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/sluice-dev/sluice/internal/findings"
+)
 
 func TestReleasedVersionPattern(t *testing.T) {
 	for version, want := range map[string]bool{
@@ -18,6 +22,25 @@ func TestImageTag(t *testing.T) {
 	} {
 		if got := imageTag(version); got != want {
 			t.Errorf("imageTag(%q) = %q, want %q", version, got, want)
+		}
+	}
+}
+
+func TestADevelopmentBuildIsNamedAfterTheNextReleaseAndItsCommit(t *testing.T) {
+	const next, commit = "v" + findings.Version + "-dev", "0123456789abcdef0123456789abcdef01234567"
+	for _, test := range []struct {
+		build        build
+		module, want string
+	}{
+		{build{}, "v1.2.3", "v1.2.3"},
+		{build{}, "(devel)", next},
+		{build{}, "v0.0.0-20261227134000-0123456789ab", next + "-0123456789ab"},
+		{build{Commit: commit}, "v1.0.0-rc.1.0.20261227134000-0123456789ab", next + "-0123456789ab"},
+		{build{Commit: commit, Modified: true}, "v1.2.3+dirty", next + "-0123456789ab-dirty"},
+	} {
+		got := test.build.name(test.module)
+		if got != test.want || released.MatchString(got) != (got == test.module) {
+			t.Errorf("%s is named %s, want %s", test.module, got, test.want)
 		}
 	}
 }

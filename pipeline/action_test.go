@@ -75,17 +75,17 @@ func TestFindingActions(t *testing.T) {
 
 func TestWhichFindingsADenyAppliesTo(t *testing.T) {
 	const (
-		info      = "mesh/app-before-proxy"
-		released  = "identity/plug-in-missing"
-		outage    = "mesh/proxy-image-not-replaced"
-		informing = "versions/quota-callback-fault"
+		info     = "mesh/app-before-proxy"
+		released = "identity/plug-in-missing"
+		outage   = "mesh/proxy-image-not-replaced"
+		risk     = "versions/quota-callback-fault"
 	)
 	callback := strings.NewReplacer("bitnami/kafka:3.9.0", "apache/kafka:4.2.0", "{name: KAFKA_CFG_PROCESS_ROLES, value: broker}",
 		"{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: dev.sluice.kafka.MeshQuotaCallback}").Replace(early)
 	manifests := map[string]string{
 		info:     strings.Replace(early, `sidecar.istio.io/nativeSidecar: "false", `, "", 1),
 		outage:   strings.Replace(early, `nativeSidecar: "false"`, `inject: "false"`, 1) + "  - {name: istio-proxy, image: auto}\n",
-		released: callback, informing: callback,
+		released: callback, risk: callback,
 	}
 	for _, test := range []struct {
 		rule, actions string
@@ -107,11 +107,10 @@ func TestWhichFindingsADenyAppliesTo(t *testing.T) {
 		{outage, "{namespaces: {kafka: {default: deny}}}", verdict.ActionWarn, "actions.namespaces.kafka.default", true},
 		{outage, "{rules: {RULE: deny}}", verdict.ActionDeny, "", true},
 		{outage, "{default: deny, denyUpTo: '0.10'}", verdict.ActionDeny, "", true},
-		{informing, "{}", verdict.ActionAudit, "", false},
-		{informing, "{default: deny}", verdict.ActionAudit, "added in Sluice 0.2", false},
-		{informing, "{rules: {RULE: warn}}", verdict.ActionWarn, "", true},
-		{informing, "{rules: {RULE: deny}, namespaces: {kafka: {default: deny}}}", verdict.ActionDeny, "", true},
-		{informing, "{default: deny, denyUpTo: '0.2'}", verdict.ActionDeny, "", true},
+		{risk, "{}", verdict.ActionWarn, "", true},
+		{risk, "{default: deny}", verdict.ActionWarn, "added in Sluice 0.2", true},
+		{risk, "{rules: {RULE: deny}, namespaces: {kafka: {default: deny}}}", verdict.ActionDeny, "", true},
+		{risk, "{default: deny, denyUpTo: '0.2'}", verdict.ActionDeny, "", true},
 	} {
 		t.Run(test.rule+" "+test.actions, func(t *testing.T) {
 			findings := actionsOf(t, manifests[test.rule], "actions: "+strings.ReplaceAll(test.actions, "RULE", test.rule)).Findings

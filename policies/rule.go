@@ -47,7 +47,7 @@ type Rule struct {
 	// Fix explains how to resolve the problem.
 	Fix string `json:"fix"`
 	// Since is the minor version of Sluice that added the rule, such as "0.2". It is empty for the
-	// rules of the first release, 976e3f8, and "0.1" for those that 5e3bb6e added.
+	// rules of the first release, 0.0.
 	Since string `json:"since,omitempty"`
 	// Proves classifies a rule that was added in 0.2 or later: "outage", "open-access", or "risk" for
 	// any other.
@@ -68,7 +68,7 @@ type Rule struct {
 }
 
 // Release is the minor version of Sluice that these rules belong to.
-const Release = "0.1"
+const Release = findings.MinorVersion
 
 // IsOfRelease reports whether a Sluice version, such as 0.1.3 or v0.1.3, belongs to Release.
 func IsOfRelease(version string) bool {

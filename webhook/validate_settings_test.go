@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/sluice-dev/sluice/policies"
+
 	"github.com/sluice-dev/sluice/settings"
 )
 
@@ -22,15 +24,15 @@ func TestInvalidSettingsAreDenied(t *testing.T) {
 		name, version, data string
 		denied, warned      string
 	}{
-		{"valid settings", "0.1.3", data("mode: shadow"), "", ""},
-		{"empty settings", "0.1.3", data(""), "", ""},
-		{"an invalid value", "0.1.3", data("actions: {}\nmode: enforced"), `settings.yaml:2:7: "enforced" is not allowed here: use enforce, shadow or off`, ""},
+		{"valid settings", policies.Release + ".3", data("mode: shadow"), "", ""},
+		{"empty settings", policies.Release + ".3", data(""), "", ""},
+		{"an invalid value", policies.Release + ".3", data("actions: {}\nmode: enforced"), `settings.yaml:2:7: "enforced" is not allowed here: use enforce, shadow or off`, ""},
 		{"an unknown key without a version label", "", data("mood: off"), `settings.yaml:1:1: unknown key "mood"`, ""},
 		{"an unknown key for another version", "0.2.0", data("mood: off"), "", ""},
-		{"an unknown rule that may arrive in the same upgrade", "0.1.3", data("actions: {rules: {acme/own: deny}}"), "", `rule group "acme/own"`},
-		{"an unknown rule and an invalid value", "0.1.3", data("mode: on\nactions: {rules: {acme/own: deny}}"), "settings.yaml:1:7: ", ""},
-		{"too large to validate", "0.1.3", data("mode: on" + strings.Repeat("\n", maxValidatedSettings)), "", ""},
-		{"the wrong data key", "0.1.3", `{"config.yaml": ""}`, "data has no key settings.yaml", ""},
+		{"an unknown rule that may arrive in the same upgrade", policies.Release + ".3", data("actions: {rules: {acme/own: deny}}"), "", `rule group "acme/own"`},
+		{"an unknown rule and an invalid value", policies.Release + ".3", data("mode: on\nactions: {rules: {acme/own: deny}}"), "settings.yaml:1:7: ", ""},
+		{"too large to validate", policies.Release + ".3", data("mode: on" + strings.Repeat("\n", maxValidatedSettings)), "", ""},
+		{"the wrong data key", policies.Release + ".3", `{"config.yaml": ""}`, "data has no key settings.yaml", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			answer := send(t, handler, fmt.Sprintf(`{"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {"uid": "uid-1", "operation": "UPDATE",

@@ -100,7 +100,7 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 			return fmt.Errorf("--kube-version: %w", err)
 		}
 		warnUnreleasedImage(a, i.release, given)
-		text, err := renderAll(i.release, given)
+		text, err := renderAll(i.release, renderedDenyScope(a, given))
 		if err == nil {
 			_, err = a.Stdout.Write(text)
 		}

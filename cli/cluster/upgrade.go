@@ -48,7 +48,7 @@ func (u *upgrade) values(ctx context.Context, given map[string]any) (map[string]
 		given = charts.Overlay(before, given)
 	}
 	warnUnreleasedImage(u.app, u.release, given)
-	return u.keepDenyScope(given), nil
+	return u.denyScope(given), nil
 }
 
 // load reads the current installation. Its name may be overridden by the given or stored values.

@@ -8,8 +8,15 @@ import (
 // VersionPattern matches a minor version of Sluice, such as the 0.2 since which a rule exists.
 const VersionPattern = `^(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)$`
 
-// FirstVersion stands for the first release, 976e3f8, in actions.denyUpTo. UnsetVersion is what that
-// setting means when it is missing: the last release that did not have it, 5e3bb6e.
+// MinorVersion and Version are the one source of Sluice's version: that of the CLI, the chart, the
+// image and the rules. After a change, run make generate, which writes it to the chart.
+const (
+	MinorVersion = "0.3"
+	Version      = MinorVersion + ".0"
+)
+
+// FirstVersion is the first release. UnsetVersion is what actions.denyUpTo means when it is missing:
+// the last release that did not have it.
 const (
 	FirstVersion = "0.0"
 	UnsetVersion = "0.1"

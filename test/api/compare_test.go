@@ -66,6 +66,8 @@ func incompatibilities(old, current module) []string {
 			}
 		}
 	}
+	// This constant is the version itself.
+	all = slices.DeleteFunc(all, regexp.MustCompile(`\bpolicies: Release: value changed `).MatchString)
 	slices.Sort(all)
 	return slices.Compact(all)
 }

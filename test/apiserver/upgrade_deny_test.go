@@ -1,8 +1,13 @@
 package apiserver
 
 import (
+	"os"
 	"strings"
 	"testing"
+
+	"github.com/sluice-dev/sluice/internal/findings"
+	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/settings"
 )
 
 const denyByDefault = " --set settings.actions.default=deny"
@@ -10,9 +15,11 @@ const denyByDefault = " --set settings.actions.default=deny"
 // wantDenyScope checks that only an upgrade from the first release limits a broad deny to its rules.
 func (r *oldRelease) wantDenyScope(t *testing.T) {
 	t.Helper()
-	if settings := settingsOf(t).Data["settings.yaml"]; strings.Contains(settings, `denyUpTo: "0.0"`) != r.tooOld {
-		t.Errorf("the settings are:\n%s", settings)
+	want := ""
+	if r.tooOld {
+		want = findings.FirstVersion
 	}
+	wantDenyUpTo(t, want)
 }
 
 func (r *oldRelease) keepDenyScopeWithInstall(t *testing.T) {
@@ -34,4 +41,47 @@ func (r *oldRelease) keepDenyScopeWithHelm(t *testing.T) {
 	}
 	shell(t, upgrade+"settings.actions.denyUpTo=0.2")
 	wantText(t, settingsOf(t).Data["settings.yaml"], `denyUpTo: "0.2"`)
+}
+
+func wantDenyUpTo(t *testing.T, want string) {
+	t.Helper()
+	used, err := settings.Parse([]byte(settingsOf(t).Data["settings.yaml"]), "settings.yaml", pipeline.Names())
+	if err != nil || used.Actions.DenyUpTo != want {
+		t.Errorf("denyUpTo is %q, want %q: %v", used.Actions.DenyUpTo, want, err)
+	}
+}
+
+func TestAFirstInstallationSetsDenyUpToAndUpgradesKeepIt(t *testing.T) {
+	const helmArguments = " sluice charts/sluice -n sluice-system --create-namespace"
+	t.Run("install", func(t *testing.T) {
+		user := newUpgrading(t)
+		user.install(t)
+		wantDenyUpTo(t, findings.MinorVersion)
+		// An earlier value stands for an earlier first installation.
+		user.install(t, "--set", "settings.actions.denyUpTo=0.2")
+		user.install(t, "-f", os.DevNull, "--set", "settings.actions.default=deny")
+		wantDenyUpTo(t, "0.2")
+		user.install(t, "--set", "settings.actions.denyUpTo=")
+		user.install(t)
+		wantDenyUpTo(t, "")
+	})
+	for _, helm := range helms {
+		t.Run(helm, func(t *testing.T) {
+			useHelm(t, helm)
+			user := newUpgrading(t)
+			if rendered := shell(t, "helm template"+helmArguments+" --kube-version 1.36.0"+denyByDefault); strings.Contains(rendered, "denyUpTo") {
+				t.Error("helm template sets denyUpTo, although its output may be an upgrade")
+			}
+			shell(t, "helm upgrade --install"+helmArguments)
+			wantDenyUpTo(t, findings.MinorVersion)
+			generation := server(t).Generation
+			if shell(t, "helm upgrade"+helmArguments); server(t).Generation != generation {
+				t.Error("an upgrade without changes replaces the pods")
+			}
+			shell(t, "helm upgrade"+helmArguments+" --set-string settings.actions.denyUpTo=0.2\nhelm upgrade"+helmArguments+denyByDefault)
+			wantDenyUpTo(t, "0.2")
+			user.install(t, "-f", os.DevNull)
+			wantDenyUpTo(t, "0.2")
+		})
+	}
 }

@@ -5,10 +5,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/sluice-dev/sluice/internal/findings"
 )
 
 const pinnedToDev = " --set image.repository=registry.example.com/sluice --set image.tag=dev"
@@ -28,6 +31,9 @@ func TestUpgradesFromReleases(t *testing.T) {
 			t.Run("install", old.upgradeWithInstall)
 			t.Run("identity with install", old.addHBONEFilterWithInstall)
 			t.Run("deny with install", old.keepDenyScopeWithInstall)
+			if !old.tooOld { // which stores no values
+				t.Run("rollback with install", old.rollBackWithInstall)
+			}
 			for _, helm := range helms {
 				t.Run(helm, func(t *testing.T) {
 					useHelm(t, helm)
@@ -42,6 +48,43 @@ func TestUpgradesFromReleases(t *testing.T) {
 				})
 			}
 		})
+	}
+}
+
+// 0.2 already has the chart's webhooks, flags and filters, so fewer cases apply.
+func TestUpgradeFromTheLatestRelease(t *testing.T) {
+	old := &oldRelease{commit: "7d3f8612"}
+	old.build(t)
+	t.Run("deny with install", old.keepDenyScopeWithInstall)
+	t.Run("rollback with install", old.rollBackWithInstall)
+	t.Run("deny and rollback with Helm", func(t *testing.T) {
+		old.keepDenyScopeWithHelm(t)
+		shell(t, "helm rollback sluice 1 -n sluice-system")
+		wantImage(t, "registry.example.com/sluice:dev")
+		wantDenyUpTo(t, "")
+	})
+}
+
+// rollBackWithInstall follows "Roll back" in docs/upgrades.md.
+func (r *oldRelease) rollBackWithInstall(t *testing.T) {
+	user := newUpgrading(t)
+	shell(t, r.program+" install --set replicas=3"+pinnedToDev)
+	objects, settings := remaining(t), settingsOf(t).Data["settings.yaml"]
+	values := filepath.Join(t.TempDir(), "previous.yaml")
+	if err := os.WriteFile(values, []byte(get(t, &corev1.ConfigMap{}, "sluice-system", "sluice-values").Data["values.yaml"]), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	user.install(t, "--set", "image.tag=v2,initOrdering.enabled=true,settings.actions.denyUpTo=0.3")
+
+	shell(t, r.program+" install -f "+values)
+	wantImage(t, "registry.example.com/sluice:dev")
+	if got := settingsOf(t).Data["settings.yaml"]; got != settings || *server(t).Spec.Replicas != 3 {
+		t.Errorf("%d replicas have the settings\n%s\nwant 3 with\n%s", *server(t).Spec.Replicas, got, settings)
+	}
+	got := remaining(t)
+	slices.Sort(got)
+	if slices.Sort(objects); !slices.Equal(got, objects) {
+		t.Errorf("the objects are %q, want %q", got, objects)
 	}
 }
 
@@ -76,7 +119,7 @@ func (r *oldRelease) upgradeWithInstall(t *testing.T) {
 	user.install(t, "--set", "initOrdering.enabled=true")
 	wantInitOrdering(t)
 	user.install(t, "--set", "image.tag=")
-	wantImage(t, "registry.example.com/sluice:devel")
+	wantImage(t, "registry.example.com/sluice:v"+findings.Version+"-dev")
 	wantInitOrdering(t)
 	user.install(t, "--set", "initOrdering.enabled=false")
 	r.checkCompatibility(t)

@@ -19,6 +19,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/findings"
 )
 
 // upgrading runs the CLI against a cluster of its own.
@@ -186,6 +187,7 @@ func TestUpgradeRecoversValuesFromLiveObjects(t *testing.T) {
 	}
 	output := person.install(t, "--set", "settings.mode=enforce", "--set", "image.tag=v2")
 	if want := []string{
+		"version: 0.1.0 -> v" + findings.Version,
 		"image.tag: v1 -> v2", "settings.actions.denyUpTo: none -> 0.0", // the release has a deny for a group
 		"settings.mode: enforced -> enforce", "reverted configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)",
 	}; !slices.Equal(output, want) {

@@ -96,16 +96,22 @@ webhooks:
 {{- end }}
 {{- end }}
 
-{{- /* Takes the root context and the live settings ConfigMap. After an upgrade from the first release, whose
-Deployment lacks --settings-configmap, a deny for a group or as a default keeps covering only its rules. */ -}}
+{{- /* Takes the root context, and returns actions.denyUpTo unless the values set it. A first installation gets
+this version, and an upgrade keeps the live value. After an upgrade from 0.0, whose Deployment lacks
+--settings-configmap, a deny for a group or as a default keeps covering only its rules. */ -}}
 {{- define "sluice.live.denyUpTo" -}}
-{{- $root := index . 0 }}{{ $actions := or $root.Values.settings.actions dict }}
-{{- if and (not $actions.denyUpTo) (regexMatch "(?m)^ *[a-z0-9-]+: deny$" (toYaml $actions)) }}
-  {{- $first := eq (print (((dig "data" "settings.yaml" "" (index . 1) | fromYaml).actions).denyUpTo)) "0.0" }}
-  {{- with lookup "apps/v1" "Deployment" $root.Release.Namespace (include "sluice.name" $root) }}
-    {{- $first = or $first (not (contains "--settings-configmap=" (toJson .spec.template.spec.containers))) }}
+{{- $actions := or .Values.settings.actions dict }}
+{{- if not $actions.denyUpTo }}
+  {{- $settings := lookup "v1" "ConfigMap" .Release.Namespace (include "sluice.name" .) }}
+  {{- $deployment := lookup "apps/v1" "Deployment" .Release.Namespace (include "sluice.name" .) }}
+  {{- $live := (dig "data" "settings.yaml" "" $settings | fromYaml).actions }}
+  {{- if and .Release.IsInstall (not $settings) (not $deployment) }}
+    {{- regexFind "^[0-9]+[.][0-9]+" .Chart.Version }}
+  {{- else if and $deployment (not (contains "--settings-configmap=" (toJson $deployment.spec.template.spec.containers))) }}
+    {{- if regexMatch "(?m)^ *[a-z0-9-]+: deny$" (toYaml $actions) }}0.0{{ end }}
+  {{- else if and (kindIs "map" $live) (kindIs "string" $live.denyUpTo) }}
+    {{- regexFind "^(0|[1-9][0-9]*)[.](0|[1-9][0-9]*)$" $live.denyUpTo }}
   {{- end }}
-  {{- if $first }}0.0{{ end }}
 {{- end }}
 {{- end }}
 

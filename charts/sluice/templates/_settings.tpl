@@ -32,8 +32,9 @@ reads the same ConfigMap during an upgrade, and rejects keys that it does not kn
 {{- with include "sluice.waitImage" . }}
   {{- $settings = set $settings "images" (set (omit (or $settings.images dict)) "wait" .) }}
 {{- end }}
-{{- with lookup "v1" "ConfigMap" .Release.Namespace (include "sluice.name" .) }}
-  {{- with include "sluice.live.denyUpTo" (list $ .) }}{{ $settings = set $settings "actions" (set (omit $settings.actions) "denyUpTo" .) }}{{ end }}
+{{- /* A list is never empty if Helm reads a cluster. Without one, as in Argo CD, an upgrade looks like a first installation. */}}
+{{- if lookup "v1" "ResourceQuota" .Release.Namespace "" }}
+  {{- with include "sluice.live.denyUpTo" . }}{{ $settings = set $settings "actions" (set (omit (or $settings.actions dict)) "denyUpTo" .) }}{{ end }}
 {{- end }}
 {{- if (.Values.rbacSync).enabled }}
   {{- $settings = set $settings "roles" (include "sluice.rbacSync.settings" . | fromYaml) }}
