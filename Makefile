@@ -2,6 +2,7 @@
 
 GO ?= go
 FUZZTIME ?= 20s
+ARCHITECTURES ?= amd64,arm64
 # A clean checkout of a tag is that release. Any other build is named after the next release and its
 # commit, as cli/version.go does for go build.
 next_release := $(shell sed -n 's/^appVersion: //p' charts/sluice/Chart.yaml)
@@ -53,8 +54,8 @@ version: ## Print the version of this build, which is also its image tag
 	@echo $(VERSION)
 
 .PHONY: image
-image: principal ## Build the amd64 and arm64 image with SBOMs, as an OCI layout in dist/image; PUSH=NAME:TAG pushes it; needs a JDK
-	$(GO) run -C release . -out $(CURDIR)/dist -version $(VERSION) -push '$(PUSH)'
+image: principal ## Build the image for ARCHITECTURES (amd64,arm64) into dist/sluice-image.tar; PUSH=NAME:TAG pushes it; needs a JDK
+	$(GO) run -C release . -out $(CURDIR)/dist -version $(VERSION) -architectures $(ARCHITECTURES) -push '$(PUSH)'
 
 .PHONY: release
 release: principal ## Build all release artifacts into dist/; PUSH=NAME:TAG pushes the image; needs a JDK

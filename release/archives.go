@@ -8,37 +8,81 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
-// systems are the platforms for which the CLI is released.
-var systems = []struct{ system, architecture string }{
-	{"linux", "amd64"}, {"linux", "arm64"}, {"darwin", "amd64"}, {"darwin", "arm64"}, {"windows", "amd64"},
-}
+type platform struct{ system, architecture string }
 
-// pack writes the chart, one archive per platform, and their checksums.
+// platforms are those for which the CLI is released.
+var platforms = []platform{{"linux", "amd64"}, {"linux", "arm64"}, {"darwin", "amd64"}, {"darwin", "arm64"}, {"windows", "amd64"}}
+
+// pack writes the files of a release besides the image, and the checksums of all of them.
 func (r *release) pack(ctx context.Context) error {
 	chart, err := r.packChart()
 	if err != nil {
 		return err
 	}
-	archives := []string{chart}
-	for _, each := range systems {
+	manifest, err := r.writeManifest(ctx)
+	if err != nil {
+		return err
+	}
+	jar, err := r.copyPlugIn()
+	if err != nil {
+		return err
+	}
+	files := []string{chart, manifest, jar}
+	var downloads []download
+	for _, each := range r.platforms {
 		archive, err := r.packFor(ctx, each.system, each.architecture)
 		if err != nil {
 			return err
 		}
-		archives = append(archives, archive)
-	}
-	var sums strings.Builder
-	for _, archive := range archives {
-		content, err := os.ReadFile(archive)
+		found, err := r.downloadOf(each, archive)
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(&sums, "%x  %s\n", sha256.Sum256(content), filepath.Base(archive))
+		files, downloads = append(files, archive), append(downloads, found)
+	}
+	packages, err := r.writePackages(downloads)
+	if err != nil {
+		return err
+	}
+	for _, name := range []string{imageArchive, "image.digest", "go.version"} {
+		files = append(files, filepath.Join(r.out, name))
+	}
+	for _, architecture := range r.architectures {
+		files = append(files, r.sbomFile(architecture))
+	}
+	return r.writeChecksums(append(files, packages...))
+}
+
+func (r *release) copyPlugIn() (string, error) {
+	content, err := os.ReadFile(r.plugIn)
+	if err != nil {
+		return "", err
+	}
+	file := filepath.Join(r.out, "sluice-principal.jar")
+	return file, os.WriteFile(file, content, 0o644)
+}
+
+// writeChecksums writes SHA256SUMS. The release workflow signs it, and uploads the files that it lists.
+func (r *release) writeChecksums(files []string) error {
+	slices.Sort(files)
+	var sums strings.Builder
+	for _, file := range files {
+		sum, err := checksum(file)
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(&sums, "%s  %s\n", sum, filepath.Base(file))
 	}
 	return os.WriteFile(filepath.Join(r.out, "SHA256SUMS"), []byte(sums.String()), 0o644)
+}
+
+func checksum(file string) (string, error) {
+	content, err := os.ReadFile(file)
+	return fmt.Sprintf("%x", sha256.Sum256(content)), err
 }
 
 // packFor writes the archive for one platform and returns its path. It contains the binary twice,

@@ -5,15 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
-)
-
-var (
-	chartVersion = regexp.MustCompile(`(?m)^version: (.*)$`)
-	appVersion   = regexp.MustCompile(`(?m)^appVersion: .*$`)
-	semantic     = regexp.MustCompile(`^v?\d+\.\d+\.\d+(-[0-9A-Za-z.-]+)?$`)
-	strange      = regexp.MustCompile(`[^0-9A-Za-z]+`)
 )
 
 // packChart writes the Helm chart archive, with this version as its default image tag, and returns
@@ -25,10 +17,6 @@ func (r *release) packChart() (string, error) {
 		return "", err
 	}
 	version := strings.TrimPrefix(r.about.Version, "v")
-	if !semantic.MatchString(version) {
-		// Helm requires a semantic version, which builds between releases do not have.
-		version = string(chartVersion.FindSubmatch(about)[1]) + "-dev-" + strange.ReplaceAllString(version, "-")
-	}
 	about = chartVersion.ReplaceAll(about, []byte("version: "+version))
 	about = appVersion.ReplaceAll(about, []byte(fmt.Sprintf("appVersion: %q", r.about.Version)))
 	fitting := filepath.Join(r.out, "Chart.yaml")

@@ -21,7 +21,7 @@ func TestTheChartOfAReleaseInstallsItsImage(t *testing.T) {
 	if _, err := os.Stat(helm); err != nil {
 		t.Fatalf("%v: run \"make test-tools\" in the root of the project, or set HELM", err)
 	}
-	for version, file := range map[string]string{"v1.2.3": "sluice-1.2.3.tgz", "0a1b2c3-dirty": "sluice-0.1.0-dev-0a1b2c3-dirty.tgz"} {
+	for version, file := range map[string]string{"v1.2.3": "sluice-1.2.3.tgz", "v1.2.3-dev-0a1b2c3-dirty": "sluice-1.2.3-dev-0a1b2c3-dirty.tgz"} {
 		r := release{root: "..", out: t.TempDir(), about: image.About{Version: version, Created: time.Unix(1_700_000_000, 0)}}
 		archive, err := r.packChart()
 		if err != nil {

@@ -29,8 +29,14 @@ func works(t *testing.T, program, version string) {
 	if err := os.WriteFile(filepath.Join(directory, "kafka.yaml"), []byte(broker), 0o600); err != nil {
 		t.Fatal(err)
 	}
+	demo := exec.CommandContext(t.Context(), program, "demo")
+	demo.Dir = directory
+	output, err := demo.CombinedOutput()
+	if wantAll(t, string(output), "holdApplicationUntilProxyStarts", "denied"); err != nil {
+		t.Errorf("sluice demo: %v", err)
+	}
 	for arguments, has := range map[string]string{
-		"version":                              version,
+		"version":                              "sluice " + version + " (",
 		"inject kafka.yaml":                    "holdApplicationUntilProxyStarts",
 		"check --as-written --fail-on never .": "mesh/app-before-proxy",
 		"explain quorum-listen/set":            "quorum",
@@ -46,14 +52,9 @@ func works(t *testing.T, program, version string) {
 	}
 }
 
-func TestTheProgramOfAnArchiveNeedsNothingElse(t *testing.T) {
-	directory, _ := unpack(t, archived(t))
-	works(t, filepath.Join(directory, "sluice"), "v1.2.3")
-}
-
 // go install fetches a tagged version, here from a copy of this repository.
 func TestGoInstallGivesAWorkingProgram(t *testing.T) {
-	home := t.TempDir()
+	home, version := t.TempDir(), sourceVersion(t)
 	repository, programs := filepath.Join(home, "sluice.git"), filepath.Join(home, "bin")
 	run := func(environment []string, arguments ...string) string {
 		t.Helper()
@@ -71,14 +72,14 @@ func TestGoInstallGivesAWorkingProgram(t *testing.T) {
 		t.Fatal(err)
 	}
 	run(nil, "git", "clone", "--quiet", "--bare", root, repository)
-	run(nil, "git", "-C", repository, "tag", "--force", "v0.99.0")
+	run(nil, "git", "-C", repository, "tag", "--force", version)
 	run([]string{
 		"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://" + repository + ".insteadOf", "GIT_CONFIG_VALUE_0=https://github.com/sluice-dev/sluice",
-		// A separate module cache keeps the fake version out of the real one, which serves as its
+		// A separate module cache keeps this copy out of the real one, which serves as its
 		// proxy.
 		"GOPRIVATE=github.com/sluice-dev/sluice", "GOSUMDB=off", "GOMODCACHE=" + filepath.Join(home, "modules"),
 		"GOPROXY=file://" + filepath.Join(run(nil, "go", "env", "GOMODCACHE"), "cache", "download") + "," + run(nil, "go", "env", "GOPROXY"),
 		"GOFLAGS=-modcacherw -trimpath", "CGO_ENABLED=0", "GOWORK=off", "GOBIN=" + programs,
-	}, "go", "install", "github.com/sluice-dev/sluice@v0.99.0")
-	works(t, filepath.Join(programs, "sluice"), "v0.99.0")
+	}, "go", "install", "github.com/sluice-dev/sluice@"+version)
+	works(t, filepath.Join(programs, "sluice"), version)
 }

@@ -1,6 +1,6 @@
-// Command release builds Sluice's release artifacts: a multi-architecture image as an OCI layout,
-// an SBOM per architecture, and CLI archives. The same revision and Go version give the same
-// bytes on any machine.
+// Command release builds Sluice's release artifacts: a multi-architecture image as an OCI layout
+// and an archive, an SBOM per architecture, the chart, install.yaml, and CLI archives with their
+// manifests for krew and Homebrew. The same revision and Go version give the same bytes on any machine.
 package main
 
 import (
@@ -27,13 +27,14 @@ import (
 )
 
 func main() {
-	var r release
+	r := release{platforms: platforms}
 	flag.StringVar(&r.root, "root", "..", "the project")
 	flag.StringVar(&r.out, "out", "../dist", "where to write")
 	flag.StringVar(&r.about.Version, "version", "", "the version")
 	flag.StringVar(&r.plugIn, "plug-in", "../bin/sluice-principal.jar", "path to the Kafka plugin's jar, built by make principal")
 	architectures := flag.String("architectures", "amd64,arm64", "comma-separated architectures of the image")
-	flag.BoolVar(&r.archives, "archives", false, "also build the CLI archives for all platforms")
+	flag.BoolVar(&r.archives, "archives", false, "also build the CLI archives for all platforms, and the other files of a release")
+	flag.BoolVar(&r.check, "check", false, "only check that the version matches the source")
 	flag.StringVar(&r.push, "push", "", "push the image under this name, as in ghcr.io/sluice-dev/sluice:v1.0.0")
 	flag.Parse()
 	r.architectures = strings.Split(*architectures, ",")
@@ -51,12 +52,16 @@ type release struct {
 	root, out, push, plugIn string
 	about                   image.About
 	architectures           []string
-	archives                bool
+	platforms               []platform
+	archives, check         bool
 }
 
 func (r *release) run(ctx context.Context) error {
 	if r.about.Version == "" {
 		return errors.New("-version is required")
+	}
+	if err := r.checkVersion(); err != nil || r.check {
+		return err
 	}
 	if _, err := os.Stat(r.plugIn); err != nil {
 		return fmt.Errorf("the Kafka plugin is missing; run make principal: %w", err)
@@ -79,6 +84,9 @@ func (r *release) run(ctx context.Context) error {
 		return err
 	}
 	if err := r.write(index); err != nil {
+		return err
+	}
+	if err := r.packImage(index); err != nil {
 		return err
 	}
 	if r.archives {
@@ -134,7 +142,7 @@ func (r *release) images(ctx context.Context) (images, sboms []v1.Image, err err
 		if err != nil {
 			return nil, nil, err
 		}
-		if err := os.WriteFile(filepath.Join(r.out, "sluice-"+architecture+".cdx.json"), sbom, 0o644); err != nil {
+		if err := os.WriteFile(r.sbomFile(architecture), sbom, 0o644); err != nil {
 			return nil, nil, err
 		}
 		attached, err := image.Attach(made, sbom)
@@ -144,6 +152,10 @@ func (r *release) images(ctx context.Context) (images, sboms []v1.Image, err err
 		images, sboms = append(images, made), append(sboms, attached)
 	}
 	return images, sboms, nil
+}
+
+func (r *release) sbomFile(architecture string) string {
+	return filepath.Join(r.out, "sluice-"+architecture+".cdx.json")
 }
 
 // write writes the index as an OCI layout, which skopeo, crane and containerd read.
@@ -172,6 +184,13 @@ func (r *release) publish(ctx context.Context, index v1.ImageIndex, sboms []v1.I
 	options := []remote.Option{remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)}
 	if err := remote.WriteIndex(reference, index, options...); err != nil {
 		return fmt.Errorf("pushing %s: %w", reference, err)
+	}
+	// Scripts push under the tag of git describe, which was the CLI's default before versions had names.
+	if own := reference.Context().Tag(r.about.Version); r.isDevelopment() && own.Name() != reference.Name() {
+		if err := remote.Tag(own, index, options...); err != nil {
+			return fmt.Errorf("pushing %s: %w", own, err)
+		}
+		fmt.Fprintln(os.Stderr, "also pushed as", own, "which sluice install uses by default")
 	}
 	for _, sbom := range sboms {
 		digest, err := sbom.Digest()

@@ -1,4 +1,4 @@
-# Releases a tag vX.Y.Z: the image with its SBOMs, the chart, and the CLI archives. Everything is
+# Releases a tag vX.Y.Z: the image, the chart, and the files that dist/SHA256SUMS lists. Everything is
 # built with make, so that anyone can reproduce the digests with the Go version in go.version.
 name: release
 on:
@@ -7,7 +7,7 @@ on:
 permissions:
   contents: write # the release on GitHub
   packages: write # the image and the chart
-  id-token: write # the signature
+  id-token: write # the signatures
 concurrency: release
 jobs:
   release:
@@ -26,24 +26,37 @@ jobs:
         with:
           go-version: ${{ steps.go.outputs.version }}
           check-latest: true
-      - uses: actions/setup-java@v4 # for the Kafka plugin in the image
+      - uses: actions/setup-java@v4 # for the Kafka plugin
         with:
           distribution: temurin
           java-version: 17
+      - name: Check that the tag matches the source
+        run: go run -C release . -check -archives -version "$VERSION"
       - name: Pass the tests
-        run: make test test-integration
+        run: make principal-test test test-integration
+      - uses: sigstore/cosign-installer@v3
       - name: Build, and push the image
         run: |
           echo "$TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
           make release PUSH="ghcr.io/sluice-dev/sluice:$VERSION"
         env:
           TOKEN: ${{ secrets.GITHUB_TOKEN }}
-      - uses: sigstore/cosign-installer@v3
       - name: Sign the image
         run: cosign sign --yes --recursive "ghcr.io/sluice-dev/sluice@$(cat dist/image.digest)"
-      - name: Push the chart
-        run: helm push "dist/sluice-${VERSION#v}.tgz" oci://ghcr.io/sluice-dev/charts
+      - name: Push and sign the chart
+        shell: bash # for pipefail
+        run: |
+          helm push "dist/sluice-${VERSION#v}.tgz" oci://ghcr.io/sluice-dev/charts 2>&1 | tee "$RUNNER_TEMP/pushed"
+          digest=$(grep -oE 'sha256:[0-9a-f]{64}' "$RUNNER_TEMP/pushed")
+          cosign sign --yes "ghcr.io/sluice-dev/charts/sluice@$digest"
+      - name: Sign the checksums
+        run: cosign sign-blob --yes --bundle dist/SHA256SUMS.bundle dist/SHA256SUMS
       - name: Release
-        run: gh release create "$VERSION" --verify-tag --generate-notes dist/*.tar.gz dist/*.tgz dist/SHA256SUMS dist/*.cdx.json dist/image.digest dist/go.version
+        working-directory: dist
+        run: |
+          mapfile -t files < <(cut -c67- SHA256SUMS)
+          prerelease=false
+          if [[ $VERSION == *-* ]]; then prerelease=true; fi
+          gh release create "$VERSION" --verify-tag --generate-notes --prerelease="$prerelease" SHA256SUMS SHA256SUMS.bundle "${files[@]}"
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
