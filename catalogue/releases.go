@@ -100,7 +100,7 @@ var (
 	// keeps KafkaVersion.java in step.
 	KafkaIsCounted = Behaviour{
 		[]Span{{Release{"3.9.0", "2024-10-30"}, Release{Version: "4.5.0"}}},
-		"https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafka-versions",
+		"https://github.com/sluice-dev/sluice/blob/main/docs/monitoring.md#kafka-versions",
 	}
 	// KafkaBreaksEarlyPlugins covers the versions that moved internal classes which early builds of the
 	// plugin load at startup.
@@ -112,7 +112,7 @@ var (
 	// Kafka's public API, so newer releases are included.
 	KafkaSupportsLimits = Behaviour{
 		[]Span{{Since: Release{"3.9.0", "2024-10-30"}}},
-		"https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafka-versions",
+		"https://github.com/sluice-dev/sluice/blob/main/docs/monitoring.md#kafka-versions",
 	}
 	// KafkaQuotaCallbackFaults covers the versions in which any client quota callback causes a
 	// metadata publishing fault while a broker is fenced.

@@ -1,6 +1,6 @@
 package identity
 
-// The broker properties for client metrics and limits. See docs/clients.md.
+// The broker properties for client metrics and limits. See docs/monitoring.md.
 const (
 	AuthorizerProperty = "authorizer.class.name"
 	// QuotaProperty selects the quota callback. If it is unset, Kafka's built-in quotas apply.

@@ -12,7 +12,7 @@ rules:
     labels: {outcome: refused, reason: $1}
     help: Connections to listeners that use mesh identity.
 
-  # Per-client counters; see docs/clients.md.
+  # Per-client counters; see docs/monitoring.md.
   - pattern: dev.sluice.kafka<type=requests, answer=(.+), request=(\w+)(?:, version=(.+), deprecated=(.+), resource=(.+), resource-name=([^,]+))?(?:, client-namespace=([^,]+))?(?:, client-account=([^,]+))?(?:, user=([^,]+))?><>Count
     name: sluice_client_requests_total
     type: COUNTER

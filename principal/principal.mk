@@ -22,7 +22,7 @@ principal-test: ## Test the Kafka plugin with Kafka 3.9, 4.3 and 4.4, and that i
 	@$(principal_again)
 
 .PHONY: principal-cost
-principal-cost: ## Measure the plugin's cost in a broker, and update docs/identity-cost.md
+principal-cost: ## Measure the plugin's cost in a broker, and update docs/performance.md
 	$(maven) -Pkafka-4 -Dtest='*CostTest' -Dsluice.cost=5 test
 
 .PHONY: principal-fuzz

@@ -60,14 +60,16 @@ cluster-status: ## List the cluster's processes
 export KUBECONFIG ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/sluice/cluster/kubeconfig
 # Uses the kubectl from make cluster, or else the one on the PATH.
 e2e_test = HELM=$(helm) KUBECTL=$(wildcard $(CURDIR)/bin/assets/kubectl) $(GO) test -C test/e2e -count=1 -timeout 90m -v
+# Each target adds what it observed to this file.
+e2e_report = $(CURDIR)/bin/e2e-report.md
 
 .PHONY: e2e
-e2e: build $(helm) ## Run all end-to-end tests, without and with Sluice; update docs/testing.md
-	$(e2e_test) . -args -proof $(CURDIR)/docs/testing.md
+e2e: build $(helm) ## Run all end-to-end tests, without and with Sluice
+	$(e2e_test) . -args -proof $(e2e_report)
 
 .PHONY: e2e-connections
-e2e-connections: ## Compare can-connect with real traffic, and update docs/testing.md; SCENARIOS=REGEXP selects some
-	$(e2e_test) -run TestCanConnectAgrees . -args -proof $(CURDIR)/docs/testing.md -scenarios '$(SCENARIOS)' -scenario-files $(CURDIR)/bin/scenarios
+e2e-connections: ## Compare can-connect with real traffic; SCENARIOS=REGEXP selects some
+	$(e2e_test) -run TestCanConnectAgrees . -args -proof $(e2e_report) -scenarios '$(SCENARIOS)' -scenario-files $(CURDIR)/bin/scenarios
 
 # The halves without Sluice run only if the change touches these tests or their cluster. A failed
 # test is retried once, alone, in case the machine was busy.
@@ -98,48 +100,49 @@ default_repository := ghcr.io/sluice-dev/sluice
 
 # 976e3f8 is installed with its default image and 5e3bb6e with a pinned one, as their READMEs say.
 .PHONY: e2e-operations
-e2e-operations: cluster $(foreach revision,976e3f8 5e3bb6e,bin/releases/$(revision)/bin/sluice-principal.jar) ## Change and upgrade examples/identity under load; update docs/testing.md
+e2e-operations: cluster $(foreach revision,976e3f8 5e3bb6e,bin/releases/$(revision)/bin/sluice-principal.jar) ## Change and upgrade examples/identity under load
 	@$(cluster_command) load $(default_repository):0.1.0 $(call release_image,976e3f8)
 	@$(cluster_command) load $(default_repository):$(VERSION) $(cluster_image)
 	@$(cluster_command) load sluice:5e3bb6e $(call release_image,5e3bb6e)
-	$(e2e_test) -run TestRoutineOperations . -args -releases $(CURDIR)/bin/releases -proof $(CURDIR)/docs/testing.md
+	$(e2e_test) -run TestRoutineOperations . -args -releases $(CURDIR)/bin/releases -proof $(e2e_report)
 
 .PHONY: e2e-roles
-e2e-roles: cluster ## Grant and revoke with Roles under load and through outages; update docs/testing.md
-	$(e2e_test) -run 'TestRoles$$' . -args -roles -proof $(CURDIR)/docs/testing.md
+e2e-roles: cluster ## Grant and revoke with Roles under load and through outages
+	$(e2e_test) -run 'TestRoles$$' . -args -roles -proof $(e2e_report)
 
 .PHONY: e2e-ambient
-e2e-ambient: cluster ## Connect Kafka clients over HBONE, as ambient clients do; update docs/testing.md
-	$(e2e_test) -run TestAmbientClients . -args -ambient -proof $(CURDIR)/docs/testing.md
+e2e-ambient: cluster ## Connect Kafka clients over HBONE, as ambient clients do
+	$(e2e_test) -run TestAmbientClients . -args -ambient -proof $(e2e_report)
 
 .PHONY: e2e-restart
-e2e-restart: cluster ## Restart Kafka and ZooKeeper under load with sluice restart; update docs/testing.md
-	$(e2e_test) -run TestSafeRestart . -args -restart -proof $(CURDIR)/docs/testing.md
+e2e-restart: cluster ## Restart Kafka and ZooKeeper under load with sluice restart
+	$(e2e_test) -run TestSafeRestart . -args -restart -proof $(e2e_report)
 
 .PHONY: e2e-identity-commands
-e2e-identity-commands: cluster ## Enable, rotate and disable mesh identity under load, killing each command once; update docs/testing.md
-	$(e2e_test) -run TestIdentityCommands . -args -identity-commands -proof $(CURDIR)/docs/testing.md
+e2e-identity-commands: cluster ## Enable, rotate and disable mesh identity under load, killing each command once
+	$(e2e_test) -run TestIdentityCommands . -args -identity-commands -proof $(e2e_report)
 
 .PHONY: e2e-networks
-e2e-networks: cluster ## Write to Kafka from another Istio network through an east-west gateway; update docs/testing.md
-	$(e2e_test) -run TestClientOnAnotherNetwork . -args -networks -proof $(CURDIR)/docs/testing.md
+e2e-networks: cluster ## Write to Kafka from another Istio network through an east-west gateway
+	$(e2e_test) -run TestClientOnAnotherNetwork . -args -networks -proof $(e2e_report)
 
 .PHONY: e2e-failover
-e2e-failover: cluster ## Run the failover guide with MirrorMaker 2; update docs/testing.md
-	$(e2e_test) -run 'TestFailover$$' . -args -failover -proof $(CURDIR)/docs/testing.md
+e2e-failover: cluster ## Run the failover guide with MirrorMaker 2
+	$(e2e_test) -run 'TestFailover$$' . -args -failover -proof $(e2e_report)
 
 .PHONY: e2e-wasm
-e2e-wasm: cluster ## Run Wasm filters alongside mesh identity, and measure their cost; update docs/testing.md
-	$(e2e_test) -run TestWasmPlugin . -args -wasm -proof $(CURDIR)/docs/testing.md
+e2e-wasm: cluster ## Run Wasm filters alongside mesh identity, and measure their cost
+	$(e2e_test) -run TestWasmPlugin . -args -wasm -proof $(e2e_report)
 
 .PHONY: e2e-old-producers
-e2e-old-producers: cluster ## Write with old producers and with partition ACLs in the mesh; update docs/testing.md
+e2e-old-producers: cluster ## Write with old producers and with partition ACLs in the mesh
 	@$(cluster_command) old-producers
-	$(e2e_test) -run TestOldProducersAndPartitionACLs . -args -old-producers -proof $(CURDIR)/docs/testing.md
+	$(e2e_test) -run TestOldProducersAndPartitionACLs . -args -old-producers -proof $(e2e_report)
 
 .PHONY: e2e-perf
-e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write docs/throughput.md
-	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/docs/throughput.md
+e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write bin/throughput.md
+	@mkdir -p bin
+	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/bin/throughput.md
 
 .PHONY: e2e-full
 e2e-full: e2e e2e-perf test-assets ## Run all end-to-end, performance and load tests

@@ -53,7 +53,7 @@ var identityReasons = []Reason{
 		Why: "Strimzi restarts the User Operator after the brokers. If STRIMZI_IGNORED_USERS_PATTERN and the listener change together, " +
 			"the old User Operator deletes the clients' new ACLs during the rolling restart.",
 		Do: "Set the annotation sluice.dev/identity-phase to plaintext, run sluice inject and apply the resource. When the Entity Operator has restarted, write the ACLs and continue with moving. " +
-			"If a listener already has mesh identity, set the pattern with sluice check --fix instead. A new cluster needs no phase. See docs/identity-strimzi.md.",
+			"If a listener already has mesh identity, set the pattern with sluice check --fix instead. A new cluster needs no phase. See docs/strimzi.md.",
 	},
 	{
 		Code: PrincipalACLsKept, Outcome: OutcomeChange,
@@ -95,7 +95,7 @@ var identityReasons = []Reason{
 		Code: PrincipalBack, Outcome: OutcomeChange,
 		Title: "Reverted the resource's listener to plaintext",
 		Why:   "The annotation sluice.dev/identity-phase is plaintext, and the listener had the mesh identity config that sluice inject writes.",
-		Do:    "Apply the resource. The operator restarts the brokers one at a time, and the listener's clients become User:ANONYMOUS. With Strimzi they have only that user's permissions, so write its ACLs first: docs/identity-strimzi.md.",
+		Do:    "Apply the resource. The operator restarts the brokers one at a time, and the listener's clients become User:ANONYMOUS. With Strimzi they have only that user's permissions, so write its ACLs first: docs/strimzi.md.",
 	},
 	{
 		Code: PrincipalClients, Outcome: OutcomeChange,
@@ -107,7 +107,7 @@ var identityReasons = []Reason{
 		Code: PrincipalClientsLeft, Outcome: OutcomeSkip,
 		Title: "Client metrics or limits are not fully enabled",
 		Why:   "The broker config names a custom class, which Sluice does not replace; the config cannot be read or changed; or the image tag does not identify a Kafka version that the plugin was tested with.",
-		Do:    "Remove the custom class from the config if you do not need it. Otherwise set the properties manually as shown in docs/clients.md. The jar is already on the classpath.",
+		Do:    "Remove the custom class from the config if you do not need it. Otherwise set the properties manually as shown in docs/monitoring.md. The jar is already on the classpath.",
 	},
 	{
 		Code: PrincipalAccount, Outcome: OutcomeSkip,
@@ -287,7 +287,7 @@ var identityReasons = []Reason{
 		Why: "Mesh identity needs Strimzi 0.46, or 0.48 if a User Operator manages ACLs. Older versions make brokers crash-loop or delete ACLs. " +
 			"The visible evidence does not show the version, or is contradictory.",
 		Do: "Pass the Cluster Operator's Deployment or the live Kafka resource with --context-file. During a Strimzi upgrade, wait until status.operatorLastSuccessfulVersion shows the new version. " +
-			"docs/identity-strimzi.md lists all evidence.",
+			"docs/strimzi.md lists all evidence.",
 	},
 	{
 		Code: PrincipalStrimziVersion, Outcome: OutcomeSkip,

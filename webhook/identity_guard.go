@@ -57,7 +57,7 @@ func NewIdentityGuard() IdentityGuard {
 			MessageExpression: "(has(object.metadata.name) ? object.metadata.name : object.metadata.generateName) + " +
 				"' requests mesh identity, but the Sluice webhook did not respond. Unpatched, the broker would cut off its cluster or fail to start. " +
 				"Restore the webhook. Pod creation is retried automatically, which may take minutes. " +
-				"To run without the webhook, see https://github.com/sluice-dev/sluice/blob/main/docs/outages.md'",
+				"To run without the webhook, see https://github.com/sluice-dev/sluice/blob/main/docs/operations.md#webhook-outages'",
 		}},
 	}
 }

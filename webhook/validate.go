@@ -63,5 +63,5 @@ const maxIdentityLoss = 560
 func identityDenial(result *pipeline.Result) string {
 	return pipeline.IdentityLossRule + ": " + truncate(stripControl(result.IdentityLoss), maxIdentityLoss) +
 		". Fix the cause, or override with the annotation " + mutators.AllowIdentityLossAnnotation + `: "true" on the pod template or its namespace. ` +
-		"See https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#protection-against-losing-identity"
+		"See https://github.com/sluice-dev/sluice/blob/main/docs/operations.md#protection-against-losing-identity"
 }

@@ -33,5 +33,5 @@ owner:
   fields:
     advertised.listeners: "spec.listeners.external.externalAccess (of the type staticForHostBasedRouting)"
     broker.rack: "spec.rackAssignment (with the label topology.kubernetes.io/zone)"
-  identity: the plugin must be on the brokers' classpath, which is set by the closed-source image in spec.image.init; see docs/identity-confluent.md for alternatives
+  identity: the plugin must be on the brokers' classpath, which is set by the closed-source image in spec.image.init; see docs/other-operators.md#confluent-for-kubernetes for alternatives
   # The pods belong to a StatefulSet, so the operator reconciles only the template.

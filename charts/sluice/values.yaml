@@ -44,7 +44,7 @@ settings:
     ports: []
     # -- Mesh trust domain. Leave it empty to use the one in the mesh config.
     trustDomain: ""
-    # -- Export [client metrics](clients.md) per service account from brokers with mesh identity. To enforce quotas, with or without metrics, set `settings.identity.limits` to the name of a ConfigMap in the brokers' namespace, such as `kafka-limits`.
+    # -- Export [client metrics](monitoring.md) per service account from brokers with mesh identity. To enforce quotas, with or without metrics, set `settings.identity.limits` to the name of a ConfigMap in the brokers' namespace, such as `kafka-limits`.
     clients: false
   # -- Custom catalogue entries, in the format of [catalogue/distributions](../catalogue/distributions/README.md). The webhook's match conditions are extended to cover them.
   distributions: []

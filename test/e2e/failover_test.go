@@ -168,7 +168,7 @@ const failoverSection = failoverHeading + `
 ` + "`make e2e-failover`" + ` writes this section when [TestFailover](../test/e2e/failover_test.go) passes. It ran with
 %s.
 
-The test ran the commands of [the failover guide](failover.md). It killed the active broker once MirrorMaker had caught up.
+The test ran the commands of [the failover guide](../docs/failover.md). It killed the active broker once MirrorMaker had caught up.
 
 | check | outcome |
 |---|---|

@@ -42,7 +42,7 @@ var networkSteps = []struct {
 const networksHeading = "\n## Other networks\n"
 
 const networksSection = networksHeading + `
-` + "`make e2e-networks`" + ` writes this section when [TestClientOnAnotherNetwork](../test/e2e/networks_test.go) passes. It ran the commands of [the guide](multicluster.md) with
+` + "`make e2e-networks`" + ` writes this section when [TestClientOnAnotherNetwork](../test/e2e/networks_test.go) passes. It ran the commands of [the guide](../docs/multicluster.md) with
 %s, and Kafka ` + kafkaNewest + `.
 
 | step | outcome |

@@ -90,7 +90,7 @@ const oldProducersSection = oldProducersHeading + `
 ` + "`make e2e-old-producers`" + ` writes this section when [TestOldProducersAndPartitionACLs](../test/e2e/old_producers_test.go) passes. It ran with
 %s.
 
-The test ran [the tutorial](tutorial.md#6-grant-access-with-a-role-on-a-cluster) with ` + "`identity.oldProducers` and `identity.partitionACLs`" + ` set, so the webhook configured its three brokers of Kafka %s.
+The test ran [the tutorial](../docs/tutorial.md) with ` + "`identity.oldProducers` and `identity.partitionACLs`" + ` set, so the webhook configured its three brokers of Kafka %s.
 Each client had its own pod, sidecar and service account. Throughout, a current client produced under its Role, and one without a Role never wrote to that topic.
 
 | step | outcome |

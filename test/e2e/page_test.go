@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,22 +17,9 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 )
 
-// The page has no dates or durations, so it changes only if a result or a version does.
-const pageHead = `# Test results
+const pageHead = `# End-to-end test report
 
-` + "`make e2e`" + ` generates this page when all [end-to-end tests](../test/e2e/README.md) pass. They ran with %s, and STRICT mTLS.
-
-<a id="not-reproduced"></a>
-
-## Limits of these tests
-
-- **No operator runs.** The Strimzi and Koperator tests simulate the operator's pods and broker config. See also [Strimzi](#strimzi).
-- **The images are stand-ins.** They have the released jars and accept the documented variables of the official images, whose own start scripts did not run.
-- **Envoy is a stock build** without Istio's filters, so telemetry, metadata exchange and ALPN were turned off.
-- **No ztunnel runs.** The test of [ambient clients](#ambient-clients) uses an HBONE client in its place.
-- **Not tested:** multiple nodes, Istio's CNI plugin, cgroup v2, arm64 and cloud load balancers.
-- **KRaft registration timeouts were not reproduced.** They need a sidecar that is more than a minute late. The tests delay it only long enough for a broker in ZooKeeper mode to exit.
-- **The shutdown test slows the broker down with a hook,** to simulate many partitions. A small broker stops within the sidecar's five seconds.
+The tests ran with %s, and STRICT mTLS. [Testing](../docs/testing.md) lists their stand-ins and limits.
 
 ## Claims
 
@@ -42,7 +30,7 @@ and first check that the sidecars are ready and have certificates.
 
 const tableHead = "| claim | without Sluice | with Sluice | tried with | test |\n|---|---|---|---|---|\n"
 
-// writeProof writes the results page, unless only tests with their own section ran.
+// writeProof writes the report, unless only tests with their own section ran.
 func writeProof(ctx context.Context) error {
 	if *proofFile == "" || len(claims) == 0 {
 		return nil
@@ -65,7 +53,7 @@ func writeProof(ctx context.Context) error {
 		}
 		fmt.Fprintf(&page, "| %s | %s | %s | %s | [%s](../test/e2e/%s) |\n", c.title, c.seen[without], c.seen[with], strings.Join(c.with, ", "), c.test, c.file)
 	}
-	page.WriteString(identityPage() + routesPage() + strimziSection)
+	page.WriteString(identityPage() + routesPage())
 	for _, heading := range []string{
 		operationsHeading, trafficHeading, rolesHeading, ambientHeading, restartHeading, identityCommandsHeading, networksHeading, failoverHeading,
 		wasmHeading, oldProducersHeading,
@@ -76,7 +64,7 @@ func writeProof(ctx context.Context) error {
 		}
 		page.WriteString(section)
 	}
-	return os.WriteFile(*proofFile, []byte(page.String()), 0o644)
+	return writeReport(page.String())
 }
 
 // writeSection replaces or appends a section that one test writes by itself.
@@ -85,7 +73,14 @@ func writeSection(heading, section string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(*proofFile, []byte(before+section+after), 0o644)
+	return writeReport(before + section + after)
+}
+
+func writeReport(text string) error {
+	if err := os.MkdirAll(filepath.Dir(*proofFile), 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(*proofFile, []byte(text), 0o644)
 }
 
 // splitProof separates a section of the current page from the text around it.
@@ -103,8 +98,6 @@ func splitProof(heading string) (before, section, after string, err error) {
 }
 
 const routesHead = `
-<a id="routes"></a>
-
 ## Config mechanisms
 
 Each of these mechanisms was tested in a running pod. Its socket table showed the quorum port bound to the pod IP without Sluice,
@@ -117,7 +110,7 @@ and to all addresses with Sluice.
 const routesRest = `
 Sluice recognizes images by name, and the [test cluster](../test/cluster/README.md) has stand-ins under the official names.
 
-The rest of the [catalogue](distributions.md) is covered only by golden files: %s.
+The rest of the [catalogue](../docs/distributions.md) is covered only by golden files: %s.
 `
 
 // routesPage lists the tested config mechanisms, and the distributions without one.
@@ -143,8 +136,6 @@ func routesPage() string {
 }
 
 const identityHead = `
-<a id="the-identity-that-the-mesh-proved"></a>
-
 ## Mesh identity
 
 Three nodes went through these steps under a running producer, and no acknowledged record was lost or duplicated.
@@ -156,12 +147,10 @@ After each step, the account with an ACL could write and the one without could n
 - the previous secret was removed,
 - all sidecar certificates were renewed, with a lifetime of two minutes.
 
-<a id="over-and-back"></a>
-
 ### Migration and rollback
 
 Three combined plaintext nodes, on which every client was a super user, migrated and rolled back through
-[the phases](identity-migration.md#phases) %s. Each phase was a rolling restart, so the cluster ran in mixed phases.
+[the phases](../docs/identity-migration.md#phases) %s. Each phase was a rolling restart, so the cluster ran in mixed phases.
 After each restart, all replicas returned to the ISR, and a producer and a consumer group made progress. No acknowledged record was lost or duplicated.
 Whenever all nodes used mesh identity, the ACLs were enforced.
 
@@ -197,26 +186,6 @@ func identityPage() string {
 	page.WriteString(identityRest)
 	return page.String()
 }
-
-// strimziSection says which tests simulate the operator.
-const strimziSection = `
-## Strimzi
-
-Sluice supports Strimzi 0.45 to 1.2, and [mesh identity](identity-strimzi.md#supported-versions) from 0.48, or from 0.46 without a User Operator. The operator is in no
-package registry, so **no automated test runs it**. The test cluster has Kafka's released jars in stand-in images.
-
-| test | real | simulated |
-|---|---|---|
-| [TestStrimziAcceptsWhatInjectWrites](../test/servers/strimzi_test.go) | the CRDs and forbidden config prefixes of 0.45, 0.48, 0.51 and 1.2, from Maven Central; 0.48 and 0.51 with the CRD generator of 1.2 | no operator acts on the resources |
-| [TestMeshIdentityOnSimulatedStrimzi](../test/e2e/identity_strimzi_test.go) | Kubernetes, Istio and Kafka | the operator's pods and broker config |
-| [TestAuditChecksStrimzisOwnConnections](../test/apiserver/strimzi_test.go) | the API server | the operator's pods and Services; nothing runs |
-| the property tests of the migration in [mutators](../mutators), and of the Istio objects in [companions](../companions/strimzi_test.go) | nothing | the operator, Kafka's authorizer and Istio |
-
-The guides were also followed once, outside this repository, against the real operator: Strimzi 1.2.0 built from source into stand-in images, with three
-nodes of Kafka 4.3.1, stock Envoy and no NetworkPolicy enforcement. That covered the migration and its rollback, the generated Istio objects, and each fix for a cut-off operator
-and for blocked nodes. A producer ran throughout: all 17,086 records were acknowledged and read back, and a client without an ACL was never allowed to write.
-What Sluice knows of other versions, and of MirrorMaker, the bridge, Cruise Control and Kafka Exporter, comes from Strimzi's source.
-`
 
 // versionsOfCluster returns the versions of Kubernetes, Istio and Envoy.
 func versionsOfCluster(ctx context.Context) (string, error) {

@@ -123,7 +123,7 @@ func (e *rolesExample) replaceObjects(t *testing.T) string {
 func (e *rolesExample) cutOff(t *testing.T) string {
 	t.Helper()
 	page, err := os.ReadFile(root + "/docs/runbooks.md")
-	found := regexp.MustCompile("(?s)Cut off an account at once.*?```yaml\napiVersion: [^\n]*\n(.*?)```").FindSubmatch(page)
+	found := regexp.MustCompile("(?s)## Cut off an account\n.*?```yaml\napiVersion: [^\n]*\n(.*?)```").FindSubmatch(page)
 	if found == nil {
 		t.Fatalf("the runbook has no Role: %v", err)
 	}
@@ -134,5 +134,5 @@ func (e *rolesExample) cutOff(t *testing.T) string {
 	took := time.Since(begin)
 	succeeds(t, withRBAC("kubectl delete", role))
 	e.awaitAccess(t, "shop.reports", true)
-	return fmt.Sprintf("[the runbook's Deny](runbooks.md#cut-off-an-account) stops the account %.2f s after `kubectl apply` returns, and deleting it restores access", took.Seconds())
+	return fmt.Sprintf("[the runbook's Deny](../docs/runbooks.md#cut-off-an-account) stops the account %.2f s after `kubectl apply` returns, and deleting it restores access", took.Seconds())
 }

@@ -77,7 +77,7 @@ const rolesSection = rolesHeading + `
 ` + "`make e2e-roles`" + ` writes this section when [TestRoles](../test/e2e/rbac_test.go) passes. It ran with
 %s.
 
-The test ran the four commands of [the tutorial](tutorial.md#6-grant-access-with-a-role-on-a-cluster), and then did the following in order. Throughout, one client
+The test ran the four commands of [the tutorial](../docs/tutorial.md), and then did the following in order. Throughout, one client
 produced under its Role without an authorization error, and a client without one never wrote a record.
 
 | step | outcome |

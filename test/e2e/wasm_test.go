@@ -68,7 +68,7 @@ const wasmSection = wasmHeading + `
 %s, and one node of Kafka %s with mesh identity.
 
 The test builds [the example filter](../examples/wasm) and [a probe](../test/e2e/testdata/probe/main.go), and applies them as WasmPlugins that the sidecar downloads over HTTP.
-Envoy is a stock build with the V8 runtime, and [an HBONE client](#ambient-clients) stands in for ztunnel.
+Envoy is a stock build with the V8 runtime, and an HBONE client stands in for ztunnel.
 
 | step | outcome |
 |---|---|

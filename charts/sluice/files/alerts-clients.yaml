@@ -8,7 +8,7 @@
       annotations:
         summary: Kafka denies {{ $labels.client_namespace }}/{{ $labels.client_account }} access to {{ $labels.resource }} {{ $labels.resource_name }}.
         description: The client keeps retrying, so it probably needs this access. Either an ACL is missing, or the client is configured with the wrong name.
-        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafkaclientrefused
+        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkaclientrefused
     - alert: KafkaClientThrottled
       expr: max by (client_namespace, client_account) ({__name__=~"kafka_server_(produce|fetch|request)_throttle_time"}) > 0
       for: 15m
@@ -17,7 +17,7 @@
       annotations:
         summary: A quota is throttling {{ $labels.client_namespace }}/{{ $labels.client_account }}.
         description: Responses to this client are delayed, and its consumers may lag. Other clients are not affected.
-        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafkaclientthrottled
+        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkaclientthrottled
     - alert: KafkaClientOutdated
       expr: sum by (client_namespace, client_account) (increase(sluice_client_requests_total{deprecated="true"}[1h])) > 0
       labels:
@@ -25,7 +25,7 @@
       annotations:
         summary: The client of {{ $labels.client_namespace }}/{{ $labels.client_account }} is too old for Kafka 4.
         description: It uses request versions that Kafka 4 has removed. Upgrade the client before the brokers.
-        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafkaclientoutdated
+        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkaclientoutdated
     - alert: KafkaLimitsBroken
       expr: max(sluice_limits_mistakes) > 0
       for: 5m
@@ -34,7 +34,7 @@
       annotations:
         summary: The Kafka client limits file is invalid, so the last valid limits are still in use.
         description: Later changes have no effect. The broker log lists the invalid lines.
-        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafkalimitsbroken
+        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkalimitsbroken
     - alert: KafkaPluginFeatureOff
       expr: max by (namespace, feature) (sluice_plugin_feature_off) > 0
       for: 5m
@@ -43,7 +43,7 @@
       annotations:
         summary: The plugin turned off {{ $labels.feature }} on a Kafka broker in namespace {{ $labels.namespace }}.
         description: On that broker, Kafka 4 disconnects old producers, or partition grants allow nothing. Its log has the reason.
-        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafkapluginfeatureoff
+        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkapluginfeatureoff
     - alert: KafkaIdentitySecretRejected
       # A pod that starts during a rotation is rejected for up to two minutes, which stays in the window for seven.
       expr: sum by (namespace, pod) (increase(sluice_identity_connections_total{outcome="refused",reason="wrong-secret"}[5m])) > 0

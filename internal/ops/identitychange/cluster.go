@@ -251,5 +251,5 @@ func OperatorError(cluster string, pod *workload.Workload) error {
 		}
 	}
 	return fmt.Errorf("%s manages the pods of Kafka cluster %s, so enable or disable mesh identity in its %s resource: see %s\n"+
-		"To rotate the secret, follow docs/identity.md#rotate-the-secret, and roll the pods like this:\n  %s", owner.Operator, cluster, owner.Resource, page, operator.RollCommand(pod))
+		"To rotate the secret, follow docs/operations.md#rotate-the-secret, and roll the pods like this:\n  %s", owner.Operator, cluster, owner.Resource, page, operator.RollCommand(pod))
 }

@@ -171,11 +171,11 @@ func (t *Target) checkWritable(ctx context.Context, secret *corev1.Secret) error
 		return fmt.Errorf("the webhook has a pending request to rotate Secret %s; cancel it with: kubectl annotate secret %[1]s -n %s %s-", secret.Name, t.Namespace, keeper.RotateAnnotation)
 	}
 	if owner := metav1.GetControllerOf(secret); owner != nil {
-		return fmt.Errorf("%s %s manages Secret %s; rotate it there as in docs/identity.md#rotate-the-secret", owner.Kind, owner.Name, secret.Name)
+		return fmt.Errorf("%s %s manages Secret %s; rotate it there as in docs/operations.md#rotate-the-secret", owner.Kind, owner.Name, secret.Name)
 	}
 	if rotation.HistoryOf(secret).Changed.IsZero() {
 		return fmt.Errorf("the managedFields of Secret %s do not show when it was written, so the sidecars' values are unknown; "+
-			"rotate it manually as in docs/identity.md#rotate-the-secret", secret.Name)
+			"rotate it manually as in docs/operations.md#rotate-the-secret", secret.Name)
 	}
 	if err := t.Client.Update(ctx, withNewValue(secret), client.DryRunAll); err != nil {
 		return fmt.Errorf("a dry run of updating Secret %s failed: %w", secret.Name, err)

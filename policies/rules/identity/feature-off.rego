@@ -29,7 +29,7 @@ package sluice.identity
 #   fix: |
 #     Remove the cause that the message names. Upgrade Sluice before Kafka. To exempt a cluster from
 #     the settings, give its brokers sluice.partition.acls=false or an empty sluice.old.producers.
-#   versions: Kafka versions outside the range in docs/clients.md, and the setups above on any version.
+#   versions: Kafka versions outside the range in docs/monitoring.md, and the setups above on any version.
 #   source: https://github.com/sluice-dev/sluice/blob/main/docs/plugin.md
 findings contains {
 	"rule": "identity/feature-off",

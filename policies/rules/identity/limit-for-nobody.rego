@@ -20,7 +20,7 @@ package sluice.identity
 #     Use the namespace of the client's pods and the service account from their
 #     spec.serviceAccountName.
 #   versions: All Kafka versions, with Sluice's plugin.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#limit-clients
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/monitoring.md#limit-clients
 findings contains {
 	"rule": "identity/limit-for-nobody",
 	"fact": "client",

@@ -24,7 +24,7 @@ package sluice.identity
 #     Raise the limit to at least the largest batch size divided by
 #     (quota.window.num - 1) x quota.window.size.seconds. With Kafka's defaults that is 104859.
 #   versions: All versions of Kafka with Sluice's plugin.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#limit-clients
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/monitoring.md#limit-clients
 findings contains {
 	"rule": "identity/limit-stalls-consumers",
 	"fact": "stalls_consumers",

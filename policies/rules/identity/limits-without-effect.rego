@@ -26,7 +26,7 @@ package sluice.identity
 #     Mount the ConfigMap as a directory without subPath, use its key as the file name, and set
 #     client.quota.callback.class to dev.sluice.kafka.MeshQuotaCallback.
 #   versions: All Kafka versions, with Sluice's plugin.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#limit-clients
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/monitoring.md#limit-clients
 findings contains {
 	"rule": "identity/limits-without-effect",
 	"fact": "limits_file",

@@ -25,7 +25,7 @@ package sluice.identity
 #     Use NAMESPACE.LIMIT = NUMBER or NAMESPACE/ACCOUNT.LIMIT = NUMBER, with no unit or other
 #     text after the number.
 #   versions: All Kafka versions, with Sluice's plugin.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#limit-clients
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/monitoring.md#limit-clients
 findings contains {
 	"rule": "identity/mistaken-limit",
 	"fact": "mistake",

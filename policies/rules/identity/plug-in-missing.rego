@@ -27,7 +27,7 @@ package sluice.identity
 #     nodes whose listeners stay unchanged. Alternatively, copy the jar to an emptyDir with an
 #     init container and add it to CLASSPATH in the Kafka container.
 #   versions: All Kafka versions.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#enable-it
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/monitoring.md#enable-it
 findings contains {
 	"rule": "identity/plug-in-missing",
 	"fact": "plug_in_class",

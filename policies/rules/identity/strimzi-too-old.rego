@@ -26,7 +26,7 @@ package sluice.identity
 #     That sets tls to false and removes the listener's authentication. Migrate again after
 #     upgrading to Strimzi 0.48 or later.
 #   versions: Strimzi 0.45 and older, which includes every cluster with ZooKeeper.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/identity-strimzi.md#supported-versions
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/strimzi.md#supported-versions
 findings contains {
 	"rule": "identity/strimzi-too-old",
 	"fact": "identity_supported",

@@ -28,7 +28,7 @@ package sluice.identity
 #     namespace with sluice.dev/allow-identity-loss: "true".
 #   unwaivable: A waiver would hide the finding while the webhook still denies the pod. Use the annotation sluice.dev/allow-identity-loss.
 #   versions: All Kafka versions with Sluice's plugin.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#protection-against-losing-identity
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/operations.md#protection-against-losing-identity
 findings contains {
 	"rule": "identity/would-be-lost",
 	"fact": "problem",

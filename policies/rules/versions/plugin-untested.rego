@@ -24,8 +24,8 @@ package sluice.versions
 #   fix: |
 #     Upgrade Sluice before Kafka, or use an image whose tag names a tested Kafka version.
 #     In manifests written by `sluice inject`, update the plugin's image too.
-#   versions: Kafka versions outside the range in docs/clients.md.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafka-versions
+#   versions: Kafka versions outside the range in docs/monitoring.md.
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/monitoring.md#kafka-versions
 findings contains {
 	"rule": "versions/plugin-untested",
 	"fact": "plugin_tested",

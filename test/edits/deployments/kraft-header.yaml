@@ -1,5 +1,5 @@
 # Three KRaft nodes with mesh identity and client quotas, configured
-# manually as docs/plugin.md and docs/clients.md describe.
+# manually as docs/plugin.md and docs/monitoring.md describe.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures the broker CPU cost of client metrics and limits, for docs/identity-cost.md. The cost is
+ * Measures the broker CPU cost of client metrics and limits, for docs/performance.md. The cost is
  * per request, so each record is sent in its own request, which is the worst case.
  */
 @EnabledIfSystemProperty(named = "sluice.cost", matches = "\\d+")
@@ -52,7 +52,7 @@ class ClientsCostTest {
                     }
                 }
             }
-            new Page("identity-cost.md").write("clients", table(brokers.keySet(), produced, consumed));
+            new Page("performance.md").write("clients", table(brokers.keySet(), produced, consumed));
         }
     }
 
@@ -62,7 +62,7 @@ class ClientsCostTest {
 
     private static String table(Iterable<String> names, Map<String, List<Double>> produced, Map<String, List<Double>> consumed) {
         StringBuilder table = new StringBuilder(String.format(Locale.ROOT, "## Counting and limiting clients\n\n"
-            + "Broker CPU time for [client metrics and quotas](clients.md), in microseconds per request. Each request has one record of %d bytes;\n"
+            + "Broker CPU time for [client metrics and quotas](monitoring.md), in microseconds per request. Each request has one record of %d bytes;\n"
             + "a batch costs the same as one record. Medians of %d interleaved rounds of %d requests; Kafka %s.\n\n"
             + "| broker with | produce | ratio | consume | ratio |\n|---|---|---|---|---|\n",
             Cost.BYTES, ROUNDS, REQUESTS, System.getProperty("sluice.test.kafka")));

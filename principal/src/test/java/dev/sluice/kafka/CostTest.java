@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures the broker CPU cost of each kind of listener, for docs/identity-cost.md. */
+/** Measures the broker CPU cost of each kind of listener, for docs/performance.md. */
 @EnabledIfSystemProperty(named = "sluice.cost", matches = "\\d+")
 class CostTest {
     private static final int ROUNDS = Integer.getInteger("sluice.cost", 1);
@@ -78,7 +78,7 @@ class CostTest {
             for (String name : clients.keySet()) {
                 heap.put(name, heapOfAConnection(ports.get(name), name));
             }
-            new Page("identity-cost.md").write("listeners", table(clients.keySet(), produced, consumed, heap));
+            new Page("performance.md").write("listeners", table(clients.keySet(), produced, consumed, heap));
         }
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures what old producers and partition ACLs cost a client that uses neither, for
- * docs/identity-cost.md. A difference of a few percent needs many short rounds, and a second broker
+ * docs/performance.md. A difference of a few percent needs many short rounds, and a second broker
  * without the features shows how much of it is noise.
  */
 @EnabledIfSystemProperty(named = "sluice.cost", matches = "\\d+")
@@ -53,7 +53,7 @@ class FeaturesCostTest {
                     }
                 }
             }
-            new Page("identity-cost.md").write("features", table(rounds.get(off), rounds.get(on), rounds.get(control)));
+            new Page("performance.md").write("features", table(rounds.get(off), rounds.get(on), rounds.get(control)));
         }
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures what several TLS records per call save a broker that terminates mTLS, for
- * docs/identity-cost.md.
+ * docs/performance.md.
  */
 @EnabledIfSystemProperty(named = "sluice.cost", matches = "\\d+")
 class RecordsCostTest {
@@ -60,7 +60,7 @@ class RecordsCostTest {
                     }
                 }
             }
-            new Page("identity-cost.md").write("records", table(clients.keySet(), produced, consumed));
+            new Page("performance.md").write("records", table(clients.keySet(), produced, consumed));
         }
     }
 
