@@ -5,8 +5,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/diagnosis"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/report"
 )
 
@@ -23,10 +25,9 @@ Each symptom is printed as soon as it first appears, and later occurrences are
 counted. Possible causes are listed most likely first, each with a command to
 confirm it.
 
-For a request denied by Kafka's authorizer, diagnose prints the missing ACL as a
-kafka-acls.sh command, or the ACL that denied it. Decide whether the client
-should have that permission before you run the command. At most 100 commands are
-printed.
+For a request denied by Kafka's authorizer, diagnose prints the command that
+allows it: "sluice acl grant" for a client with mesh identity, and otherwise
+kafka-acls.sh. Decide whether the client should have that permission first.
 
 Use "-" for standard input. Logs may be in a tar archive, and compressed with
 gzip, zstd, xz or bzip2, up to 1 GiB uncompressed.
@@ -40,6 +41,9 @@ Exit codes:
 
   # Follow a running server
   kubectl logs --follow zookeeper-0 | sluice diagnose -
+
+  # Find out why a client is denied, and get the Role that allows it
+  sluice diagnose -f kafka-authorizer.log
 
   # Find out why pods are not created
   kubectl get events | sluice diagnose -
@@ -62,10 +66,12 @@ type diagnoser struct {
 	text     *report.Symptoms
 	symptoms diagnosis.Symptoms
 	lines    int
+	// grants holds the sluice acl grant commands for each sign.
+	grants map[*diagnosis.Sign][]string
 }
 
 func diagnoseLogs(ctx context.Context, a *app.App, arguments []string, output string) error {
-	d := &diagnoser{App: a}
+	d := &diagnoser{App: a, grants: map[*diagnosis.Sign][]string{}}
 	if output == "text" {
 		d.text = report.NewSymptoms(a.Stdout, a.OutputStyle())
 	}
@@ -110,6 +116,13 @@ func (d *diagnoser) readLog(ctx context.Context, name string) (problems []error,
 
 func (d *diagnoser) addLine(log string, line diagnosis.Line) error {
 	seen, acl := d.symptoms.Add(log, line)
+	if acl != "" {
+		// The Roles controller would never revoke an ACL from kafka-acls.sh.
+		missing, _ := access.ReadDenial(line.Text)
+		if grant, ok := kafkaroles.CommandFor(missing); ok {
+			acl, d.grants[line.Sign] = grant, append(d.grants[line.Sign], grant)
+		}
+	}
 	if d.text == nil {
 		return nil
 	}
@@ -133,7 +146,7 @@ func (d *diagnoser) finish() error {
 		sign := seen.Sign
 		item := symptomJSON{
 			Sign: sign.Text, Rules: sign.Rules(), Says: sign.Says, Normal: sign.Normal, Log: seen.FirstLog, Line: seen.First.Number, Text: seen.First.Text,
-			LastLog: seen.LastLog, LastLine: seen.Last.Number, Count: seen.Count, ACLs: seen.ACLs, MoreACLs: seen.MoreACLs,
+			LastLog: seen.LastLog, LastLine: seen.Last.Number, Count: seen.Count, ACLs: seen.ACLs, Grants: d.grants[sign], MoreACLs: seen.MoreACLs,
 		}
 		for i := range sign.Causes {
 			item.Causes = append(item.Causes, causeJSON(sign.Causes[i]))
@@ -161,6 +174,8 @@ type symptomJSON struct {
 	Count    int         `json:"count"`
 	// ACLs would have allowed the requests that Kafka denied.
 	ACLs []string `json:"acls,omitempty"`
+	// Grants has the same for Roles, for the clients with mesh identity.
+	Grants []string `json:"grants,omitempty"`
 	// MoreACLs is true if ACLs is incomplete.
 	MoreACLs bool `json:"moreAcls,omitempty"`
 }

@@ -54,6 +54,7 @@ that the admission webhook runs in the cluster.`,
 	root.AddCommand(cluster.CommandsWithACLs(a, rights.AuditACLs)...)
 	root.AddCommand(rights.Commands(a)...)
 	root.AddCommand(connections.Commands(a)...)
+	completeClients(a, root)
 	for _, group := range commandGroups {
 		root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
 		for _, command := range root.Commands() {

@@ -316,7 +316,7 @@ no-acl:
   title: No ACL allows this operation for the user
   look: sluice who-can --all --live
   shows: no ACL for the principal in the broker's log, and no wildcard ACL
-  fix: Add an ACL for this user and resource.
+  fix: Add an ACL for this user and resource. For a Role, use sluice acl grant.
 deleted-acl:
   rules: [acl/deleted-by-user-operator]
   look: kubectl get kafkas -A -o yaml | grep -A1 -E 'userOperator:|STRIMZI_IGNORED_USERS_PATTERN'

@@ -41,7 +41,7 @@ func (s *Symptoms) Write(seen *diagnosis.Symptom) error {
 	return err
 }
 
-// WriteACL prints the kafka-acls.sh command that would have allowed a denied request.
+// WriteACL prints the command that would have allowed a denied request.
 func (s *Symptoms) WriteACL(log string, line int, command string) error {
 	_, err := fmt.Fprintf(s.to, "%s request denied; to allow it, run:\n    %s\n", s.style.strong(fmt.Sprintf("%s:%d:", log, line)), command)
 	return err

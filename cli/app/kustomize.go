@@ -41,9 +41,14 @@ func (a *App) KustomizeFlag(command *cobra.Command) {
 	}
 }
 
-// KustomizeFlagFor adds -k to a command that collects its manifests with another flag.
+// KustomizeFlagFor adds -k to a command that collects its manifests in files with -f.
 func (a *App) KustomizeFlagFor(command *cobra.Command, files *[]string) {
-	a.kustomizeFlag(command, func(name string, _ *pflag.FlagSet) { *files = append(*files, name) })
+	a.kustomizeFlag(command, func(name string, flags *pflag.FlagSet) {
+		// The first value of a flag replaces its slice, so a later -f would drop what is only appended.
+		if flag := flags.Lookup("filename"); flag == nil || flag.Value.Set(name) != nil {
+			*files = append(*files, name)
+		}
+	})
 }
 
 func (a *App) kustomizeFlag(command *cobra.Command, add func(name string, flags *pflag.FlagSet)) {

@@ -54,7 +54,7 @@ func newHop(from links.Hop) hop {
 	return to
 }
 
-// write prints the connections. single selects the step-by-step view of one connection.
+// write prints the connections. single selects the step-by-step view, of the first connection if there are several.
 func (q *options) write(all []*pipeline.Connection, observed *observation, single bool) error {
 	switch {
 	case q.output == "json":
@@ -72,6 +72,8 @@ func (q *options) write(all []*pipeline.Connection, observed *observation, singl
 			}
 		}
 		return list.End()
+	case single && len(all) > 1:
+		return q.explainFirst(all)
 	case single:
 		if err := q.explain(all[0]); err != nil || observed == nil {
 			return err
@@ -80,6 +82,21 @@ func (q *options) write(all []*pipeline.Connection, observed *observation, singl
 	default:
 		return q.writeList(all)
 	}
+}
+
+// explainFirst prints a row for each connection, and the steps of the first, which has the worst answer.
+func (q *options) explainFirst(all []*pipeline.Connection) error {
+	if err := q.explain(all[0]); err != nil {
+		return err
+	}
+	if _, err := fmt.Fprintf(q.Stdout, "\nThese are the steps from %s to %s. All connections:\n", all[0].From.Object.Name, all[0].To); err != nil {
+		return err
+	}
+	rows := make([][]string, len(all))
+	for i, one := range all {
+		rows[i] = []string{string(one.Answer), one.From.Object.String(), one.To, cmp.Or(one.Because, principalSuffix(one))}
+	}
+	return q.WriteTable(listHeader, rows)
 }
 
 // principalSuffix returns "as PRINCIPAL", or "" if the principal is unknown.

@@ -31,67 +31,49 @@ type options struct {
 func canConnectCommand(a *app.App) *cobra.Command {
 	q := &options{App: a}
 	command := &cobra.Command{
-		Use:   "can-connect [FROM HOST:PORT]",
+		Use:   "can-connect [CLIENT [HOST:PORT,...]] [FILE...]",
 		Short: "Check whether a workload can reach Kafka through the mesh",
-		Long: `Trace a Kafka connection step by step: DNS, the Service port, NetworkPolicies,
-mTLS or HBONE between the proxies, AuthorizationPolicies, the listener's
-security protocol, and then the address that each broker advertises. The answer
-is yes only if every step is. The output shows where the connection fails and
-how to fix it, or what would settle an unknown answer, and what it assumes.
+		Long: `Trace a Kafka connection step by step: DNS, the Service, NetworkPolicies, mTLS,
+AuthorizationPolicies, the listener and the advertised addresses. The output
+shows where it fails and how to fix it. For ACLs, use "sluice can-i".
 
-FROM is a workload (NAME, KIND/NAME or NAMESPACE/NAME), or "outside" for an
-external client that connects through a gateway. Resources such as KafkaConnect
-and Rollout count as workloads. HOST:PORT is the address in the client's
-configuration.
+CLIENT is KIND/NAME, such as deploy/checkout or sa/checkout, NAMESPACE/NAME, or
+"outside" for an external client. The addresses default to those in its
+configuration, and the answer is yes only if all of them work. Without CLIENT,
+all connections are listed, failing ones first.
 
-Without arguments, list every bootstrap address and the connections between
-Kafka's own nodes, failing ones first. Other connections take one line, and do
-not affect the exit code if they are unknown. JSON has them all.
+The command reads the cluster, or the manifests of -f and -k. A policy that is
+not among those or in --context-file counts as absent.
 
-By default, the command reads the cluster. It needs to list pods and namespaces;
-any other kind that you may not list, such as Services, NetworkPolicies or
-Istio's resources, makes the answers that depend on it unknown. With -f or -k,
-it reads manifests instead, and a policy that is not among them or in
---context-file counts as absent. "sluice context export" prints a cluster's.
+--probe also tests the connection from an ephemeral container, which stays in
+the spec of the client's pod until that is replaced.
 
-For a client in another cluster of the mesh, pass the manifests of both clusters
-with -f, and label the client's pods with topology.istio.io/network.
-
-Each end may have a sidecar, be in ambient mode, or be outside the mesh.
-Waypoints, Cilium and Calico policies, EnvoyFilters, CUSTOM authorizers and the
-listeners of hosts outside the cluster give unknown.
-
-` + probeHelp + `Exit codes:
+Exit codes:
   0  yes
   1  no
   2  unknown, invalid usage or unreadable input`,
-		Example: `  # Check whether a Deployment can reach the brokers
-  sluice can-connect -n shop deploy/checkout kafka.events:9092
+		Example: `  # Find out why a Deployment cannot reach its brokers
+  sluice can-connect deploy/checkout -n shop
+
+  # Check another address, and test it from the running pod
+  sluice can-connect deploy/checkout kafka.events:9092 -n shop --probe
 
   # Check manifests before applying them
-  sluice can-connect shop/checkout kafka.events:9092 \
-    -f manifests/ --context-file context.yaml
+  sluice can-connect deploy/checkout -f manifests/ --context-file context.yaml
 
   # Check external access, including the advertised addresses
   sluice can-connect outside kafka.example.org:9094
 
-  # List all connections in the cluster, failing ones first
+  # List all connections in the cluster
   sluice can-connect`,
-		Args: func(_ *cobra.Command, arguments []string) error {
-			if len(arguments) != 0 && len(arguments) != 2 {
-				return errors.New("specify both a workload and HOST:PORT, or no arguments to list all connections")
-			}
-			return nil
-		},
-		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE:              app.Running(q.run),
+		RunE: app.Running(q.run),
 	}
 	flags := command.Flags()
 	flags.StringArrayVarP(&q.files, "filename", "f", nil, "read manifests from `FILE`, a directory or - instead of the cluster (repeatable)")
 	_ = command.MarkFlagFilename("filename", app.ManifestExtensions...)
 	a.KustomizeFlagFor(command, &q.files)
 	a.ReviewFlags(command)
-	flags.Lookup("namespace").Usage = "`NAMESPACE` of FROM, and for objects that do not specify one"
+	flags.Lookup("namespace").Usage = "`NAMESPACE` of the client, and of objects without one"
 	q.addProbeFlags(command)
 	a.AssumeAmbientFlag(command)
 	cluster.Flags(command, &q.connection.Cluster)
@@ -100,20 +82,18 @@ listeners of hosts outside the cluster give unknown.
 }
 
 func (q *options) run(ctx context.Context, arguments []string) error {
+	asked, err := q.parseArguments(arguments)
+	if err != nil {
+		return err
+	}
 	if len(q.files) == 0 && len(q.ContextFiles) > 0 {
 		return errors.New("--context-file can only be used with manifests; pass them with -f")
 	}
 	if q.probe.enabled && len(q.AssumeAmbient) > 0 {
 		return errors.New("--probe cannot be used with --assume-ambient, because it tests the cluster as it is")
 	}
-	if err := q.checkProbeFlags(arguments); err != nil {
+	if err := q.checkProbeFlags(asked); err != nil {
 		return err
-	}
-	var to app.Address
-	if len(arguments) > 0 {
-		if err := to.Set(arguments[1]); err != nil {
-			return err
-		}
 	}
 	network, problems, err := q.network(ctx)
 	if err != nil {
@@ -121,8 +101,8 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	}
 	outcome := app.Tally{App: q.App}
 	outcome.Count(problems)
-	if len(arguments) > 0 {
-		return q.answerOne(ctx, network, arguments[0], to, &outcome)
+	if asked.client != "" {
+		return q.answerFor(ctx, network, asked, &outcome)
 	}
 	for _, message := range network.Unlisted {
 		q.Warn(errors.New("connections may be missing: " + message))
@@ -140,7 +120,7 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	}
 	all = append(all, network.Entering(ctx)...)
 	if len(all) == 0 && !outcome.Unusable {
-		return errors.New("no workload names a bootstrap address or a known Service; add the missing objects with --context-file, or specify FROM and HOST:PORT")
+		return errors.New("no workload names a bootstrap address or a known Service; add the missing objects with --context-file, or specify CLIENT and HOST:PORT")
 	}
 	if len(all) == 0 && q.output != "json" {
 		return outcome.Exit() // the unreadable input has been reported
@@ -149,43 +129,6 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	sortConnections(all)
 	err = q.write(all, nil, false)
 	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool { return isOther(one) && one.Answer == mesh.Unknown }), &outcome, err)
-}
-
-// outside is the FROM argument for a client outside the cluster.
-const outside = "outside"
-
-// answerOne traces, probes and prints the connection given on the command line. What a probe
-// observes takes precedence for the exit code.
-func (q *options) answerOne(ctx context.Context, network *pipeline.Network, named string, to app.Address, outcome *app.Tally) error {
-	if named == outside {
-		all := []*pipeline.Connection{network.Enter(ctx, to.Host, to.Port)}
-		q.doubt(all...)
-		return q.exit(all, outcome, q.write(all, nil, true))
-	}
-	members, err := find(network.Members, named, q.Namespace)
-	if err != nil {
-		return err
-	}
-	one, from, err := network.ConnectAll(ctx, members, to.Host, to.Port)
-	if err != nil {
-		return err
-	}
-	for _, blocked := range network.DuringRestart(ctx, from) {
-		q.Warn(errors.New(blocked.From.Object.Name + " cannot connect to " + blocked.To + " " + blocked.Because))
-	}
-	q.doubt(one)
-	var observed *observation
-	if q.probe.enabled {
-		if observed, err = q.observe(ctx, from, one); err != nil {
-			return err
-		}
-	}
-	all := []*pipeline.Connection{one}
-	err = q.write(all, observed, true)
-	if observed != nil && observed.Answer != mesh.Unknown {
-		one.Answer = observed.Answer
-	}
-	return q.exit(all, outcome, err)
 }
 
 // doubt makes answers unknown if an overlay was not applied.

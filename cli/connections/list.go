@@ -16,10 +16,12 @@ import (
 // isOther reports whether a connection is neither to Kafka nor to ZooKeeper.
 func isOther(c *pipeline.Connection) bool { return c.Protocol == links.OtherProtocol }
 
+var listHeader = []string{"ANSWER", "FROM", "TO", "REASON"}
+
 // writeList prints a row for each connection to Kafka or ZooKeeper, and one line for all others.
 func (q *options) writeList(all []*pipeline.Connection) error {
 	if rows := mergeRows(slices.DeleteFunc(slices.Clone(all), isOther)); len(rows) > 0 {
-		if err := q.WriteTable([]string{"ANSWER", "FROM", "TO", "REASON"}, rows); err != nil {
+		if err := q.WriteTable(listHeader, rows); err != nil {
 			return err
 		}
 	} else if _, err := fmt.Fprintln(q.Stdout, "No connections to Kafka or ZooKeeper were found."); err != nil {

@@ -31,18 +31,6 @@ type probeOptions struct {
 	timeout time.Duration
 }
 
-// probeHelp is the part of the command's help about --probe.
-const probeHelp = `With --probe, Sluice also tests a Kafka address from a running pod of FROM. It
-starts an ephemeral container as the client's user, requests the metadata, and
-connects to each advertised broker. It reads no credentials and writes no
-records, so it stops where a listener requires SASL or a client certificate. An
-observed yes or no decides the exit code. Kubernetes cannot remove an ephemeral
-container: the finished container stays in the pod's spec until the pod is
-replaced. You need permission to get pods and pods/log, and to patch
-pods/ephemeralcontainers.
-
-`
-
 // defaultProbeTimeout leaves time for an image pull and for connections that time out.
 const defaultProbeTimeout = 3 * time.Minute
 
@@ -57,7 +45,7 @@ func (q *options) addProbeFlags(command *cobra.Command) {
 }
 
 // checkProbeFlags rejects --probe for a question that cannot be probed.
-func (q *options) checkProbeFlags(arguments []string) error {
+func (q *options) checkProbeFlags(asked question) error {
 	switch p := &q.probe; {
 	case !p.enabled && (p.image != "" || p.timeout != defaultProbeTimeout):
 		return errors.New("--probe-image and --probe-timeout need --probe")
@@ -65,9 +53,9 @@ func (q *options) checkProbeFlags(arguments []string) error {
 		return nil
 	case len(q.files) > 0:
 		return errors.New("--probe needs a running pod, so it cannot be used with -f")
-	case len(arguments) == 0:
-		return errors.New("--probe tests one connection; specify FROM and HOST:PORT")
-	case arguments[0] == outside:
+	case asked.client == "":
+		return errors.New("--probe tests one connection; specify CLIENT and HOST:PORT")
+	case asked.client == outside:
 		return errors.New(`--probe runs in the client's pod, and "outside" has none; test with a Kafka client outside the cluster`)
 	case p.timeout <= 0:
 		return fmt.Errorf("invalid --probe-timeout %s: use a positive duration such as 3m", p.timeout)

@@ -112,7 +112,7 @@ func TestOutputSaysWhenTheProbeDisagrees(t *testing.T) {
 
 func TestProbeRejectsQuestionsWithoutAPod(t *testing.T) {
 	for arguments, want := range map[string]string{
-		"--probe":                                  "specify FROM and HOST:PORT",
+		"--probe":                                  "specify CLIENT and HOST:PORT",
 		"--probe outside bus:9092":                 `"outside" has none`,
 		"--probe cart bus:9092 -f app.yaml":        "cannot be used with -f",
 		"--probe cart bus:9092 --probe-timeout=0":  "use a positive duration",

@@ -11,18 +11,21 @@ import (
 func aclCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "acl",
-		Short: "Apply, compare, convert and learn Kafka ACLs",
-		Long: `Apply Kafka ACLs, compare them, convert them between formats, learn them from
-logs, and copy them to new principals. Only apply and allow-controller modify a
-cluster's ACLs.`,
-		Example: `  # Compare KafkaUser manifests with a broker's ACLs
-  sluice acl diff users --bootstrap kafka.kafka:9092
+		Short: "Grant, apply, compare, convert and learn Kafka ACLs",
+		Long: `Write Roles that grant access to Kafka, and apply, compare, convert, learn and
+copy ACLs. Only apply and allow-controller modify a cluster's ACLs.`,
+		Example: `  # Let a Deployment write to a topic
+  sluice acl grant produce orders --as deploy/checkout -n shop |
+    kubectl apply -f -
 
-  # Convert an ACL listing to kafka-acls.sh commands
-  sluice acl convert --to commands acls`,
+  # Compare manifests with the brokers' ACLs
+  sluice acl diff -f roles/ --live
+
+  # Convert an ACL listing to Roles
+  sluice acl convert -f acls.txt -o roles --cluster kafka/events`,
 		Args: cobra.NoArgs,
 	}
-	command.AddCommand(aclAllowController(a), aclApply(a), aclDiff(a), aclConvert(a), aclLearn(a), aclTranslate(a))
+	command.AddCommand(aclAllowController(a), aclApply(a), aclDiff(a), aclConvert(a), aclGrant(a), aclLearn(a), aclTranslate(a))
 	return command
 }
 
@@ -30,47 +33,40 @@ func aclDiff(a *app.App) *cobra.Command {
 	r := &aclOptions{App: a}
 	var output string
 	command := &cobra.Command{
-		Use:   "diff OLD NEW | FILE --bootstrap HOST:PORT",
+		Use:   "diff OLD NEW | FILE --live | FILE --bootstrap HOST:PORT",
 		Short: "Compare the effective permissions of two sets of ACLs",
 		Long: `Compare two sets of ACLs by the permissions they grant. Equivalent ACLs that are
 written differently are not a difference.
 
-Each set is a file, a directory, or "-" for standard input. It contains a
-listing, such as the output of kafka-acls.sh --list, or manifests: Roles,
-KafkaUsers, kafka-acls Jobs, or resources of Jikkou or Crossplane. With
---bootstrap, the second set is read from a broker.
+Each set is a file, a directory, "-" for standard input, or the value of -f or
+-k. It has manifests such as Roles and KafkaUsers, or the output of
+kafka-acls.sh --list. With --live or --bootstrap, the second set is the
+brokers'. If the manifests include the brokers, their authorizer settings are
+compared too.
 
-If the manifests include the brokers, their authorizer, super.users and
-allow.everyone.if.no.acl.found are compared too. A listing does not have these
-settings, so only its ACLs are compared, with a warning.
-
-Each output line covers all matching resource names, except those covered by a
-line with a longer prefix. User:* stands for every principal that is not listed
-separately; some of them may already have had the permissions it gains. If its
-list is long, the others end with "as User:*" instead of repeating it.
-
-A line for a partition, such as orders#3, takes precedence over that for its
-topic. Partition grants count unless the brokers have partition ACLs off.
+Each line covers all matching names, except those of a line with a longer
+prefix. User:* stands for every principal that is not listed separately.
 
 Exit codes:
   0  the permissions are the same
   1  a principal gains or loses permissions, or an authorizer setting changes
   2  unknown, invalid usage or unreadable input`,
 		Example: `  # Review the permissions that a pull request changes
-  git worktree add ../main main
-  sluice acl diff ../main/users users
+  sluice acl diff -f ../main/roles -f roles
+
+  # Compare two overlays
   sluice acl diff -k ../main/overlays/prod -k overlays/prod
 
   # Detect manual changes to a cluster's ACLs
-  kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list | sluice acl diff users -
-  sluice acl diff users --bootstrap kafka.kafka:9092`,
+  sluice acl diff -f roles --live
+  sluice acl diff -f roles --bootstrap kafka.kafka:9092`,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
 			return r.diff(ctx, arguments, output == "json")
 		}),
 	}
 	r.clusterFlags(command)
-	r.KustomizeFlag(command)
+	fileFlags(a, command, true)
 	r.bootstrapFlag(command)
 	r.ContextFlag(command)
 	r.SettingsFlag(command)

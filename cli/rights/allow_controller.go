@@ -42,6 +42,9 @@ Exit codes:
 		Example: `  # Grant access as soon as the brokers have started
   sluice acl allow-controller --live --wait 5m
 
+  # Preview the change on one of several Kafka clusters
+  sluice acl allow-controller --live --cluster kafka/events --dry-run
+
   # Grant access to a controller that authenticates with SASL
   sluice acl allow-controller --principal User:sluice \
     --bootstrap events.kafka:9093 --command-config admin.properties`,
@@ -82,6 +85,7 @@ func (o *allowControllerOptions) run(ctx context.Context) (err error) {
 		namespace, name, _ := strings.Cut(o.account, "/")
 		o.principal = naming(namespace, name)
 	}
+	o.principal = withType(o.principal)
 	var wanted []access.Binding
 	for operation := range (access.Alter | access.DescribeConfigs).Each() {
 		wanted = append(wanted, access.Binding{

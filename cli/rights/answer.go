@@ -66,11 +66,26 @@ func (q *canIOptions) answer(all *inventory.Set, principal string, request acces
 	}
 	switch {
 	case result.Answer == no:
-		result.Fix = all.Remedy(index.WithPartitionACLs(), who, request)
+		result.Fix = q.remedy(all, index.WithPartitionACLs(), who, request)
 	case !request.Client && lacksDescribe(index, who, request.Needs[0]):
 		q.Warn(fmt.Errorf("an ACL denies Describe on %s, so ordinary clients fail before they send this request", request.Needs[0].Pattern))
 	}
 	return result, nil
+}
+
+// remedy returns the fix for a denied request, which is a Role wherever Roles are in use.
+func (q *canIOptions) remedy(all *inventory.Set, index *access.Index, who access.Requester, request access.Request) string {
+	if !q.selected().UsesRoles(all) {
+		return all.Remedy(index, who, request, nil)
+	}
+	if who.Principal == access.Anonymous && q.as != "" {
+		return "give the client an identity; a Role for " + access.Anonymous + " would admit every client that does not authenticate"
+	}
+	place, err := q.selected().PlaceRole(all, who.Principal, q.account, "")
+	if err != nil {
+		return "grant it with sluice acl grant; " + err.Error()
+	}
+	return all.Remedy(index, who, request, place)
 }
 
 // lacksDescribe reports whether a requester may perform an operation, but not the lookup that

@@ -36,31 +36,25 @@ Kafka cluster. The files hold Roles, or anything else that "sluice acl diff"
 reads. If any of it is unreadable or ambiguous, nothing is changed.
 
 With --owner, each new ACL gets a receipt in Kafka, and --prune removes that
-owner's ACLs that the files no longer have. It keeps those that another owner
-also claims, and those that existed before, unless --adopt took them over.
+owner's ACLs that the files no longer have. Running the command again changes
+nothing, or completes an interrupted run.
 
-Deny ACLs are added first and removed last. Running the command again changes
-nothing, or completes an interrupted run. If Kafka rejects an ACL, the other
-changes go ahead, but a rejected Deny holds back new Allows. ACLs that would
-break Strimzi's User Operator are withheld, and removed if the owner has them.
-
-With allow.everyone.if.no.acl.found=true, a resource's first ACL locks out all
-other clients, and removing its last opens it to everyone. If the setting is
-true or cannot be read, these need --allow-closing and --allow-opening.
+With allow.everyone.if.no.acl.found=true, adding a resource's first ACL needs
+--allow-closing, and removing its last needs --allow-opening.
 
 Exit codes:
   0  the ACLs were applied, or would be with --dry-run
   2  invalid usage, unreadable input, missing consent, a failed request or a
      rejected ACL`,
 		Example: `  # Preview what a directory of Roles changes
-  sluice acl apply roles/ --live --dry-run
+  sluice acl apply -f roles/ --live --dry-run
 
   # Apply it from a pipeline, and revoke what was removed from it
-  sluice acl apply roles/ --owner pipeline --prune --cluster kafka/events \
+  sluice acl apply -f roles/ --owner pipeline --prune --cluster kafka/events \
     --bootstrap events.kafka:9093 --command-config admin.properties
 
   # Remove all ACLs of an owner
-  sluice acl apply /dev/null --owner pipeline --prune --allow-empty --live`,
+  sluice acl apply -f /dev/null --owner pipeline --prune --allow-empty --live`,
 		ValidArgsFunction:     app.CompleteManifests,
 		DisableFlagsInUseLine: true,
 		RunE:                  app.Running(o.applyFiles),
@@ -69,7 +63,7 @@ Exit codes:
 	o.partitionACLsFlag(command)
 	o.ContextFlag(command)
 	o.SettingsFlag(command)
-	o.KustomizeFlag(command)
+	fileFlags(a, command, true)
 	flags := command.Flags()
 	flags.StringVar(&o.sync.Owner, "owner", "", "`NAME` to record as the owner of new ACLs")
 	flags.BoolVar(&o.sync.Prune, "prune", false, "remove the owner's ACLs that are not in the files")

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/verdict"
@@ -27,7 +28,7 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 		return nil, err
 	}
 	inv := &inventory.Inventory{}
-	unread := loadCluster(ctx, inv, a, connection)
+	_, unread := loadCluster(ctx, inv, a, connection)
 	sources := make([]flow.Source, len(clusters))
 	for i, one := range clusters {
 		r := &aclOptions{App: a, brokers: brokerFlags{live: true, chosen: one}}
@@ -121,7 +122,9 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory.Inventory, unread error) {
 	all := &inventory.Set{Inventory: inv}
 	err := errors.Join(unread, errors.Join(inv.Roles.Unread...), r.selected().Choose(all))
-	r.Cluster = r.BrokersNamespace + "/" + labelOf(&inv.Roles, r.brokers.chosen)
+	if len(inv.Roles.Managed) == 0 { // otherwise the controller's config has the name
+		r.Cluster = r.BrokersNamespace + "/" + labelOf(&inv.Roles, r.brokers.chosen)
+	}
 	err = errors.Join(err, r.selected().AddRoles(all))
 	if err == nil && !all.Managed && len(all.Objects)+len(all.Bindings) == 0 {
 		err = errors.New("no Role, KafkaUser or Job declares ACLs")
@@ -153,7 +156,8 @@ func labelOf(s *inventory.RoleSource, c *live.Cluster) string {
 // foreignLabel returns a cluster label that stands for none of the clusters, or "".
 func foreignLabel(s *inventory.RoleSource, clusters []*live.Cluster) string {
 	for _, label := range s.Clusters() {
-		if !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return labelOf(s, c) == label }) {
+		if !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return labelOf(s, c) == label }) &&
+			!slices.ContainsFunc(s.Managed, func(one clientconfig.ControllerCluster) bool { return one.Name == label }) {
 			return label
 		}
 	}

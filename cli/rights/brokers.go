@@ -25,6 +25,8 @@ type brokerFlags struct {
 	// preferred narrows the choice of --live if several Kafka clusters run, and chosen is the result.
 	preferred func(*live.Cluster) bool
 	chosen    *live.Cluster
+	// roleNamespaces lists the Kafka namespaces of the Roles controller that --live found.
+	roleNamespaces []string
 }
 
 // addressList is the value of --bootstrap.

@@ -32,18 +32,19 @@ type aclWriter struct {
 	form string
 }
 
-// formFlag adds --to. The first format is the default.
+// formFlag adds -o and its older name, --to. The first format is the default.
 func (w *aclWriter) formFlag(command *cobra.Command, forms ...string) {
-	app.Choose(command, &w.form, "to", "", "output format: `"+strings.Join(forms, "|")+"`", forms...)
+	app.Choose(command, &w.form, "output", "o", "output `FORMAT`: "+strings.Join(forms, ", "), forms...)
+	app.Choose(command, &w.form, "to", "", "same as --output `FORMAT`", forms...)
 }
 
 func aclConvert(a *app.App) *cobra.Command {
 	w := &aclWriter{aclOptions: aclOptions{App: a}}
 	command := &cobra.Command{
-		Use:   "convert FILE|DIR|-... | --bootstrap HOST:PORT",
+		Use:   "convert [FILE|DIR|-...]",
 		Short: "Convert ACLs to another format",
-		Long: `Read ACLs from files or a broker, as can-i does, and print them in one of these
-formats:
+		Long: `Read ACLs from files, the brokers or the cluster's objects, as can-i does, and
+print them in one of these formats:
 
   list        the current output format of kafka-acls.sh --list
   commands    kafka-acls.sh commands that add them to the broker at $BOOTSTRAP
@@ -59,18 +60,23 @@ Exit codes:
   0  all ACLs were written
   1  some Allow ACLs were omitted
   2  nothing was written`,
-		Example: `  # Export a cluster's ACLs as KafkaUsers
-  kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list |
-    sluice acl convert --to kafkausers --cluster events - > users.yaml
+		Example: `  # Write Roles for the ACLs that the brokers have
+  sluice acl convert --live -o roles --cluster kafka/events > roles.yaml
+
+  # Convert the output of kafka-acls.sh --list to KafkaUsers
+  sluice acl convert -f acls.txt -o kafkausers --cluster events > users.yaml
 
   # Copy ACLs to another cluster
-  sluice acl convert --to commands acls | BOOTSTRAP=other:9092 sh -e`,
+  sluice acl convert -f acls.txt -o commands | BOOTSTRAP=other:9092 sh -e`,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
+			var all *inventory.Set
+			var err error
 			if len(arguments) == 0 && !w.brokers.given() {
-				return errors.New("specify at least one file or directory, - for standard input, or a broker with --bootstrap")
+				all, err = w.loadFromCluster(ctx)
+			} else {
+				all, err = w.read(ctx, arguments, w.brokers.given())
 			}
-			all, err := w.read(ctx, arguments, w.brokers.given())
 			if err != nil {
 				return err
 			}
@@ -78,7 +84,9 @@ Exit codes:
 		}),
 	}
 	w.clusterFlags(command)
-	w.KustomizeFlag(command)
+	fileFlags(a, command, true)
+	w.ContextFlag(command)
+	w.SettingsFlag(command)
 	w.bootstrapFlag(command)
 	w.formFlag(command, asList, asCommands, asKafkaUsers, asRoles)
 	return command

@@ -20,7 +20,7 @@ import (
 func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) error {
 	switch live := r.brokers.given(); {
 	case live && len(arguments) != 1:
-		return errors.New("with --bootstrap, specify exactly one set of ACLs to compare with the broker's")
+		return errors.New("with --live or --bootstrap, specify exactly one set of ACLs to compare with the broker's")
 	case !live && len(arguments) != 2:
 		return errors.New("specify two sets of ACLs: OLD and NEW")
 	case !live && arguments[0] == app.StandardInput && arguments[1] == app.StandardInput:

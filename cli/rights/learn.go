@@ -47,10 +47,13 @@ Exit codes:
   2  nothing was written`,
 		Example: `  # Write Roles for the Kafka cluster events in the namespace kafka
   kubectl logs -n kafka -l app=kafka -c kafka --tail=-1 |
-    sluice acl learn --to roles --cluster kafka/events - > roles.yaml
+    sluice acl learn --cluster kafka/events -f - > roles.yaml
 
   # Cover generated transactional IDs with one ACL
-  sluice acl learn --to commands --prefix transactional-id:billing- *.log.gz`,
+  sluice acl learn -o commands --prefix transactional-id:billing- *.log.gz
+
+  # Also grant what was denied
+  sluice acl learn -f broker.log --include-denied --cluster kafka/events`,
 		Args: app.AtLeastOneFile,
 		RunE: app.Running(l.run),
 	}
@@ -61,6 +64,7 @@ Exit codes:
 	flags.BoolVar(&l.options.Denied, "include-denied", false, "also grant requests that were denied for lack of an ACL")
 	flags.BoolVar(&l.options.Lookups, "include-lookups", false, "also grant Describe on topics seen only in Metadata")
 	flags.StringVar(&l.TrustDomain, "trust-domain", inventory.DefaultTrustDomain, "mesh trust `DOMAIN` whose principals become service accounts in Roles")
+	fileFlags(a, command, false)
 	l.formFlag(command, asRoles, asList, asCommands, asKafkaUsers)
 	return command
 }

@@ -37,6 +37,7 @@ func (r *aclOptions) findBrokers(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	r.brokers.roleNamespaces = settings.Roles.Namespaces
 	r.brokers.chosen, r.BrokersNamespace, r.BrokersNaming = chosen, chosen.Namespace, chosen.Naming()
 	return nil
 }

@@ -14,42 +14,41 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// objectRef is a KIND/NAME argument.
-type objectRef struct{ kind, name string }
-
-func (n objectRef) String() string { return n.kind + "/" + n.name }
-
-// parseRef parses the KIND/NAME of a workload or of an operator resource that defines one. ok is
-// false for anything else.
-func parseRef(text string) (n objectRef, ok bool) {
-	kind, name, both := strings.Cut(text, "/")
-	n = objectRef{app.Kind(kind), name}
-	return n, both && name != "" && !strings.Contains(name, "/") && (slices.Contains(workloadKinds, n.kind) || clientKind(n.kind).Name != "")
+// clusterState reads the Kubernetes cluster into an inventory.
+type clusterState struct {
+	inv      *inventory.Inventory
+	pipeline *pipeline.Pipeline
+	live     *audit.Cluster
+	// running has the newest pod of each workload.
+	running []pipeline.Request
 }
 
 // loadCluster reads the ACL sources, the running brokers and the wanted workloads from the
-// Kubernetes cluster.
-func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, connection *cluster.ConnectionFlags, wanted ...objectRef) error {
+// Kubernetes cluster. A service account stands for the workloads that use it.
+func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, connection *cluster.ConnectionFlags, wanted ...objectref.Ref) (*clusterState, error) {
 	if len(a.ContextFiles) > 0 {
-		return errors.New("--context-file can only be used with manifests, not when reading from the cluster")
+		return nil, errors.New("--context-file can only be used with manifests, not when reading from the cluster")
 	}
 	live, config, err := connection.Look(ctx, a)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	p := pipeline.New(config, surroundings.WithSettings(live, config.Mesh))
 	inv.UseServices(ctx, live)
 	kinds := slices.Clone(objects.Granters)
 	for _, one := range wanted {
-		if isOperatorClient(one.kind) {
-			kinds = append(kinds, operatorClientKinds[one.kind])
+		if isOperatorClient(one) && !slices.Contains(kinds, operatorClientKinds[one.Kind]) {
+			kinds = append(kinds, operatorClientKinds[one.Kind])
 		}
 	}
 	var problems []error
@@ -70,103 +69,123 @@ func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, conn
 	problems = append(problems, err)
 	for _, pod := range pods {
 		problems = append(problems, addObject(ctx, inv, p, pod, true))
+		inv.NoteController(ctx, pod.Root, workload.Identify(pod.Root).Namespace)
 	}
 	inv.DropDuplicateListeners()
 	inv.Rejection = traceRejection(ctx, func() (*pipeline.Network, error) {
 		return p.Network(ctx, slices.Concat(resources, pods), nil, pipeline.Running)
 	})
+	state := &clusterState{inv, p, live, pods}
+	return state, errors.Join(append(problems, state.addClients(ctx, wanted))...)
+}
+
+// addClients adds the wanted pods, and the newest pod of each wanted workload, as clients.
+func (s *clusterState) addClients(ctx context.Context, wanted []objectref.Ref) error {
+	wants := func(object verdict.Object) bool {
+		return slices.ContainsFunc(wanted, func(one objectref.Ref) bool { return one.Matches(object) })
+	}
+	for _, pod := range s.running {
+		owner := workload.OwnerOf(pod.Root)
+		if wants(owner) || wants(objectref.AccountOf("ns/"+owner.Namespace+"/sa/"+topology.ServiceAccount(pod.Root))) {
+			s.addPod(ctx, pod, owner)
+		}
+	}
+	var problems []error
 	for _, one := range wanted {
-		problems = append(problems, addRunningClient(ctx, inv, p, live, pods, one))
+		// A namespace without pods is only known from a lookup.
+		other, _ := one.AsNamespace()
+		for _, name := range []string{one.Namespace, other.Namespace} {
+			if _, known := s.live.Namespace(ctx, name); known == surroundings.Found {
+				s.inv.See(verdict.Object{}, name)
+			}
+		}
+	}
+	if named := slices.DeleteFunc(slices.Clone(wanted), func(one objectref.Ref) bool { return one.Kind != "pod" }); len(named) > 0 {
+		all, err := s.live.ObjectsOf(ctx, surroundings.Kind{Name: "Pod"})
+		problems = append(problems, err)
+		for _, pod := range all {
+			name := workload.Identify(pod.Root)
+			if slices.ContainsFunc(named, func(one objectref.Ref) bool { return one.Matches(name) }) && !hasClient(s.inv, objectref.To(name)) {
+				s.addPod(ctx, pipeline.Request{Root: pod.Root, SkipMutators: true}, name)
+			}
+		}
+	}
+	for _, kind := range strimzi.Kinds {
+		if kind != surroundings.StrimziKafka && slices.ContainsFunc(wanted, func(one objectref.Ref) bool { return strings.EqualFold(one.Kind, kind.Name) }) {
+			problems = append(problems, s.addStrimziClients(ctx, kind, wants))
+		}
 	}
 	return errors.Join(problems...)
 }
 
-// addRunningClient adds the named pod, or the newest pod of the named workload, as a client.
-func addRunningClient(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, wanted objectRef) error {
-	if kind := clientKind(wanted.kind); kind.Name != "" {
-		return addStrimziClients(ctx, inv, p, live, running, kind, wanted.name)
+func (s *clusterState) addPod(ctx context.Context, pod pipeline.Request, name verdict.Object) {
+	if client := s.pipeline.Client(ctx, pod); client != nil {
+		client.AsItRuns()
+		client.Object = name
+		s.inv.Clients = append(s.inv.Clients, client)
 	}
-	if wanted.kind == "pod" {
-		all, err := live.ObjectsOf(ctx, surroundings.Kind{Name: "Pod"})
-		if err != nil {
-			return err
-		}
-		running = nil
-		for _, pod := range all {
-			running = append(running, pipeline.Request{Root: pod.Root, SkipMutators: true})
-		}
-	}
-	for _, pod := range running {
-		object := workload.OwnerOf(pod.Root)
-		if wanted.kind == "pod" {
-			object = workload.Identify(pod.Root)
-		}
-		if !strings.EqualFold(object.Kind, wanted.kind) || object.Name != wanted.name {
-			continue
-		}
-		if client := p.Client(ctx, pod); client != nil {
-			client.AsItRuns()
-			client.Object = object
-			inv.Clients = append(inv.Clients, client)
-		}
-	}
-	return nil
 }
 
-// clientKind returns the kind of Strimzi resource with that lowercase name whose pods are Kafka
-// clients, or the zero Kind.
-func clientKind(name string) surroundings.Kind {
-	for _, kind := range strimzi.Kinds {
-		if kind != surroundings.StrimziKafka && strings.EqualFold(kind.Name, name) {
-			return kind
-		}
-	}
-	return surroundings.Kind{}
-}
-
-// addStrimziClients adds the clients that Strimzi runs for the resources with the given kind and
-// name.
-func addStrimziClients(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, kind surroundings.Kind, name string) error {
-	resources, err := live.ObjectsOf(ctx, kind)
+// addStrimziClients adds the clients that Strimzi runs for the wanted resources of a kind.
+func (s *clusterState) addStrimziClients(ctx context.Context, kind surroundings.Kind, wants func(verdict.Object) bool) error {
+	resources, err := s.live.ObjectsOf(ctx, kind)
 	for _, resource := range resources {
-		client := p.Client(ctx, pipeline.Request{Root: resource.Root})
-		if client == nil || client.Object.Name != name {
+		client := s.pipeline.Client(ctx, pipeline.Request{Root: resource.Root})
+		if client == nil || !wants(workload.Identify(resource.Root)) {
 			continue
 		}
-		model := strimzi.Describe(ctx, resource, "", live)
-		for _, pod := range running {
+		model := strimzi.Describe(ctx, resource, "", s.live)
+		for _, pod := range s.running {
 			if model.Adopt(surroundings.Object{Root: pod.Root}, pod.Root, workload.Identify(pod.Root).Namespace) != nil {
-				client.End = p.Client(ctx, pod).End
+				client.End = s.pipeline.Client(ctx, pod).End
 				client.AsItRuns()
 				client.Object = model.Object
 			}
 		}
-		inv.Clients = append(inv.Clients, client)
+		s.inv.Clients = append(s.inv.Clients, client)
 	}
 	return err
 }
 
-// keepWanted drops the clients outside namespace, if it is set. It fails if a wanted workload is then
-// missing.
-func keepWanted(inv *inventory.Inventory, all []objectRef, namespace string) error {
-	inv.Clients = slices.DeleteFunc(inv.Clients, func(client *pipeline.Client) bool { return namespace != "" && client.Object.Namespace != namespace })
-	for _, one := range all {
-		if !slices.ContainsFunc(inv.Clients, func(client *pipeline.Client) bool {
-			return client.Object.Name == one.name && strings.EqualFold(client.Object.Kind, one.kind)
-		}) {
-			return fmt.Errorf("%s has no running pods", one)
+// templateKinds are the built-in workloads, which may have no pods at the moment.
+var templateKinds = []surroundings.Kind{
+	{Group: "apps", Name: "Deployment"}, {Group: "apps", Name: "StatefulSet"}, {Group: "apps", Name: "DaemonSet"}, {Group: "apps", Name: "ReplicaSet"},
+	{Group: "batch", Name: "Job"}, {Group: "batch", Name: "CronJob"},
+}
+
+// addTemplates adds the wanted workloads that have no running pods.
+func (s *clusterState) addTemplates(ctx context.Context, wanted []objectref.Ref) error {
+	for _, one := range wanted {
+		at := slices.IndexFunc(templateKinds, func(kind surroundings.Kind) bool { return strings.EqualFold(kind.Name, one.Kind) })
+		if at < 0 || one.Namespace != "" && hasClient(s.inv, one) {
+			continue
+		}
+		all, err := s.live.ObjectsOf(ctx, templateKinds[at])
+		if err != nil {
+			return err
+		}
+		for _, object := range all {
+			if name := workload.Identify(object.Root); !one.Matches(name) || hasClient(s.inv, objectref.To(name)) {
+				continue
+			}
+			if client := s.pipeline.Client(ctx, pipeline.Request{Root: object.Root}); client != nil {
+				s.inv.Clients = append(s.inv.Clients, client)
+			}
 		}
 	}
 	return nil
 }
 
 // loadFromCluster reads the ACLs from the objects in the Kubernetes cluster.
-func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectRef) (*inventory.Set, error) {
+func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectref.Ref) (*inventory.Set, error) {
 	all := &inventory.Set{Inventory: &inventory.Inventory{}}
-	if err := loadCluster(ctx, all.Inventory, r.App, &r.connection, wanted...); err != nil {
-		return nil, fmt.Errorf("%w; to read the ACLs from another source, use --acls or --bootstrap", err)
+	if _, err := loadCluster(ctx, all.Inventory, r.App, &r.connection, wanted...); err != nil {
+		return nil, fmt.Errorf("%w; to read the ACLs from another source, use -f or --bootstrap", err)
 	}
-	if err := errors.Join(r.selected().Choose(all), r.selected().AddRoles(all)); err != nil {
+	if r.inspect != nil {
+		r.inspect(all.Inventory, r.connection.Cluster.Namespace())
+	}
+	if err := r.choose(all); err != nil {
 		return nil, err
 	}
 	switch {
@@ -177,8 +196,8 @@ func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectRef) (
 		}) {
 			all.Doubts = append(all.Doubts, errors.New("before Strimzi 0.48, the User Operator keeps manually created ACLs of User:* and User:ANONYMOUS; use --live or --bootstrap to include them"))
 		}
-	case len(all.Objects)+len(all.Bindings) == 0:
-		return nil, errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with --acls, or query a broker with --bootstrap")
+	case len(all.Objects)+len(all.Bindings) == 0 && !r.selected().UsesRoles(all):
+		return nil, errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with -f, or query a broker with --bootstrap")
 	default:
 		all.Doubts = append(all.Doubts, errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))
 	}

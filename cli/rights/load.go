@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -17,12 +18,9 @@ import (
 
 // load reads the ACLs from --acls and the brokers, or else from the Kubernetes cluster. wanted
 // lists the workloads to load from that cluster as well.
-func (r *aclOptions) load(ctx context.Context, wanted ...objectRef) (*inventory.Set, error) {
-	switch fromFiles := len(r.acls) > 0 || r.brokers.given(); {
-	case !fromFiles && r.queriesCluster:
+func (r *aclOptions) load(ctx context.Context, wanted ...objectref.Ref) (*inventory.Set, error) {
+	if len(r.acls) == 0 && !r.brokers.given() {
 		return r.loadFromCluster(ctx, wanted...)
-	case !fromFiles:
-		return nil, errors.New("specify the source of the ACLs with --acls, --bootstrap or --live")
 	}
 	all, err := r.read(ctx, r.acls, r.brokers.given())
 	if err != nil {
@@ -33,16 +31,16 @@ func (r *aclOptions) load(ctx context.Context, wanted ...objectRef) (*inventory.
 
 // loadFor is like load. If the files do not show who the client of --as is, it also reads that
 // from the Kubernetes cluster.
-func (q *canIOptions) loadFor(ctx context.Context, wanted ...objectRef) (*inventory.Set, error) {
+func (q *canIOptions) loadFor(ctx context.Context) (*inventory.Set, error) {
+	wanted := q.workloads()
 	if q.as == "" && len(wanted) == 0 || len(q.ContextFiles) > 0 || len(q.acls) == 0 && !q.brokers.given() {
 		return q.load(ctx, wanted...)
 	}
 	running := &inventory.Inventory{}
 	if q.brokers.live {
-		if err := loadCluster(ctx, running, q.App, &q.connection, wanted...); err != nil {
+		if err := q.loadRunning(ctx, running); err != nil {
 			return nil, fmt.Errorf("--as: %w; to name the client directly, use --principal", err)
 		}
-		running.PlaceUsers()
 		q.brokers.preferred = func(cluster *live.Cluster) bool { return q.isClientOf(running, cluster) }
 	}
 	all, err := q.load(ctx)
@@ -51,13 +49,13 @@ func (q *canIOptions) loadFor(ctx context.Context, wanted ...objectRef) (*invent
 	}
 	if q.brokers.live {
 		keepCluster(running, q.brokers.chosen)
-		if err := q.addRunning(all, running, wanted); err != nil {
+		if err := q.addRunning(all, running); err != nil {
 			return nil, err
 		}
 		q.assumeListener(all.Inventory)
 		return all, nil
 	}
-	if q.showsClient(all, wanted) {
+	if q.showsClient(all) {
 		return all, nil
 	}
 	config, err := q.connection.Cluster.Config()
@@ -68,55 +66,63 @@ func (q *canIOptions) loadFor(ctx context.Context, wanted ...objectRef) (*invent
 		return all, err
 	}
 	q.Warn(fmt.Errorf("reading the client and its brokers from the cluster at %s; to work offline, pass their manifests with --context-file", config.Host))
-	if err := loadCluster(ctx, running, q.App, &q.connection, wanted...); err != nil {
+	if err := q.loadRunning(ctx, running); err != nil {
 		return nil, err
 	}
-	running.PlaceUsers()
 	running.Listeners = slices.DeleteFunc(running.Listeners, func(listener pods.ClientListener) bool {
 		config := running.ConfigOf(&listener)
 		return config != nil && !q.MatchesCluster(config.Cluster)
 	})
-	if err := errors.Join(q.addRunning(all, running, wanted), q.addRunningConfig(all, running)); err != nil {
+	if err := errors.Join(q.addRunning(all, running), q.addRunningConfig(all, running)); err != nil {
 		return nil, err
 	}
 	return all, all.Undecided
 }
 
+// loadRunning reads the client and its brokers from the Kubernetes cluster.
+func (q *canIOptions) loadRunning(ctx context.Context, running *inventory.Inventory) error {
+	if _, err := loadCluster(ctx, running, q.App, &q.connection, q.workloads()...); err != nil {
+		return err
+	}
+	running.PlaceUsers()
+	q.pin(running, q.connection.Cluster.Namespace())
+	return nil
+}
+
 // showsClient reports whether the files have the objects that determine the principal.
-func (q *canIOptions) showsClient(all *inventory.Set, wanted []objectRef) bool {
-	inv := all.Inventory
+func (q *canIOptions) showsClient(all *inventory.Set) bool {
+	inv, wanted := all.Inventory, q.workloads()
 	switch {
 	case q.User != "":
 		return len(inv.Users()) > 0
 	case len(wanted) == 0:
 		return len(inv.Listeners) > 0
 	}
-	return !slices.ContainsFunc(wanted, func(one objectRef) bool {
-		if isOperatorClient(one.kind) {
+	return !slices.ContainsFunc(wanted, func(one objectref.Ref) bool {
+		if isOperatorClient(one) {
 			return len(inv.OperatorClients) == 0
 		}
-		return !q.hasClient(inv, one) || q.principal == "" && len(inv.Listeners) == 0
+		return !hasClient(inv, one) || q.principal == "" && len(inv.Listeners) == 0
 	})
 }
 
-func (q *canIOptions) hasClient(inv *inventory.Inventory, wanted objectRef) bool {
-	return slices.ContainsFunc(slices.Concat(inv.Clients, inv.Others), func(client *pipeline.Client) bool {
-		return client.Object.Name == wanted.name && strings.EqualFold(client.Object.Kind, wanted.kind) && (q.Namespace == "" || client.Object.Namespace == q.Namespace)
-	})
+func hasClient(inv *inventory.Inventory, wanted objectref.Ref) bool {
+	return slices.ContainsFunc(slices.Concat(inv.Clients, inv.Others), func(client *pipeline.Client) bool { return wanted.Matches(client.Object) })
 }
 
 // addRunning adds the clients, listeners and KafkaUsers of the Kubernetes cluster where the files
 // have none. It adds no ACLs.
-func (q *canIOptions) addRunning(all *inventory.Set, running *inventory.Inventory, wanted []objectRef) error {
+func (q *canIOptions) addRunning(all *inventory.Set, running *inventory.Inventory) error {
 	inv := all.Inventory
 	inv.Clients = append(inv.Clients, slices.DeleteFunc(slices.Clone(running.Clients), func(client *pipeline.Client) bool {
-		return q.hasClient(inv, objectRef{client.Object.Kind, client.Object.Name})
+		return hasClient(inv, objectref.Ref{Kind: objectref.To(client.Object).Kind, Namespace: q.Namespace, Name: client.Object.Name})
 	})...)
 	if len(inv.Listeners) == 0 {
 		inv.Listeners = running.Listeners
 		inv.Resolve = running.Resolve
 		inv.Rejection = running.Rejection
 	}
+	inv.AddRunning(running)
 	if len(inv.OperatorClients) == 0 {
 		inv.OperatorClients = running.OperatorClients
 	}
@@ -127,9 +133,9 @@ func (q *canIOptions) addRunning(all *inventory.Set, running *inventory.Inventor
 			}
 		}
 	}
-	for _, one := range wanted {
-		if !isOperatorClient(one.kind) && !q.hasClient(inv, one) {
-			return fmt.Errorf("%s has no running pods; check its name and --namespace", one)
+	for _, one := range q.workloads() {
+		if !isOperatorClient(one) && !hasClient(inv, one) {
+			return noPodsError(one)
 		}
 	}
 	return nil
@@ -142,7 +148,7 @@ func (q *canIOptions) assumeListener(inv *inventory.Inventory) {
 	if q.to.Host != "" || len(reachable) == 0 || slices.ContainsFunc(reachable, func(listener pods.ClientListener) bool { return listener.By != reachable[0].By }) {
 		return
 	}
-	if _, workload := parseRef(q.as); workload && len(q.listenersInUse(inv)) == 0 {
+	if q.client.IsWorkload() && len(q.listenersInUse(inv)) == 0 {
 		at := reachable[0].Addresses[0]
 		q.to = app.Address{Host: at.Service + "." + at.Namespace, Port: at.Port}
 		q.Warn(fmt.Errorf("%s refers to no address of these brokers, so the answer is for %s", q.as, at))
@@ -152,20 +158,20 @@ func (q *canIOptions) assumeListener(inv *inventory.Inventory) {
 // listenersInUse returns the listeners on which the client of --as may arrive.
 func (q *canIOptions) listenersInUse(inv *inventory.Inventory) (used []*pods.ClientListener) {
 	for _, client := range inv.Clients {
-		if q.Namespace != "" && client.Object.Namespace != q.Namespace {
+		if q.client.Namespace != "" && client.Object.Namespace != q.client.Namespace {
 			continue
 		}
 		for _, endpoint := range inv.EndpointsOf(client, links.Address(q.to)) {
 			used = append(used, endpoint.Listener)
 		}
 	}
-	if _, workload := parseRef(q.as); workload {
+	if q.client.IsWorkload() {
 		return used
 	}
 	for i := range inv.Listeners {
 		listener := &inv.Listeners[i]
 		ofUser := func(grant inventory.Source) bool {
-			return grant.Object.Name == q.User && grant.Cluster == listener.Cluster && (q.Namespace == "" || grant.Object.Namespace == q.Namespace)
+			return grant.Object.Name == q.User && grant.Cluster == listener.Cluster && (q.UserNamespace == "" || grant.Object.Namespace == q.UserNamespace)
 		}
 		if q.User == "" && listener.By == pods.KnownByMesh || q.User != "" && slices.ContainsFunc(inv.Grants, ofUser) {
 			used = append(used, listener)

@@ -25,41 +25,68 @@ type aclOptions struct {
 	partition partitionNumber
 	// asked reports whether an object is the client that can-i is asked about. It may be nil.
 	asked func(verdict.Object) bool
-	// connection selects the Kubernetes cluster to query when neither --acls nor --bootstrap is
-	// set. queriesCluster is true for the commands that support this.
-	connection     cluster.ConnectionFlags
-	queriesCluster bool
+	// inspect, if set, sees the objects before a Kafka cluster is chosen. preferred is the kubeconfig's
+	// namespace if they are the cluster's.
+	inspect func(inv *inventory.Inventory, preferred string)
+	// connection selects the Kubernetes cluster to query without files and brokers.
+	connection cluster.ConnectionFlags
 }
 
 // selected returns the selection, completed with what the App holds.
 func (r *aclOptions) selected() *inventory.Selection {
-	r.UserNamespace, r.Notify = r.Namespace, r.Warn
+	r.Notify = r.Warn
 	return &r.Selection
 }
 
-// aclsFlag adds --acls.
+// aclsFlag adds -f, its older name --acls, and -k.
 func (r *aclOptions) aclsFlag(command *cobra.Command) {
-	command.Flags().StringArrayVar(&r.acls, "acls", nil,
-		"`FILE`, directory or - with ACLs: a listing such as that of kafka-acls.sh --list, or manifests (repeatable)")
+	flags := command.Flags()
+	flags.StringArrayVarP(&r.acls, "filename", "f", nil, "`FILE`, directory or - with manifests or an ACL listing (repeatable)")
+	flags.Var(flags.Lookup("filename").Value, "acls", "same as --filename `FILE`")
+	_ = command.MarkFlagFilename("filename")
 	_ = command.MarkFlagFilename("acls")
 	r.KustomizeFlagFor(command, &r.acls)
+}
+
+// fileFlags adds -f, and -k if kustomize is set, to a command whose arguments are files. Each value becomes
+// an argument at the place where its flag was given. Call it after setting RunE.
+func fileFlags(a *app.App, command *cobra.Command, kustomize bool) {
+	var names []string
+	var places []int
+	command.Flags().FuncP("filename", "f", "`FILE` to read, like a positional argument (repeatable)", func(name string) error {
+		place := command.Flags().NArg() + len(names)
+		if a.Kustomizes() { // the order only matters to acl diff, which has at most one other input
+			place++
+		}
+		names, places = append(names, name), append(places, place)
+		return nil
+	})
+	_ = command.MarkFlagFilename("filename")
+	with := func(next func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
+		return func(command *cobra.Command, arguments []string) error {
+			for i, name := range names {
+				arguments = slices.Insert(slices.Clone(arguments), min(places[i], len(arguments)), name)
+			}
+			return next(command, arguments)
+		}
+	}
+	if command.RunE = with(command.RunE); command.Args != nil {
+		command.Args = with(command.Args)
+	}
+	if kustomize {
+		a.KustomizeFlag(command)
+	}
 }
 
 // clusterFlags adds the flags that select a Kafka cluster and describe its authorizer config.
 func (r *aclOptions) clusterFlags(command *cobra.Command) {
 	flags := command.Flags()
-	flags.StringVar(&r.Cluster, "cluster", "", "`NAME` or NAMESPACE/NAME of the Kafka cluster resource, if the manifests contain several")
+	flags.StringVar(&r.Cluster, "cluster", "", "`NAME` or NAMESPACE/NAME of the Kafka cluster, if there are several")
 	flags.StringVar(&r.SuperUsers, "super-users", "", "value of the brokers' super.users: `PRINCIPAL;...`")
 	flags.BoolVar(&r.AllowIfNone, "allow-if-none", false, "assume the brokers set allow.everyone.if.no.acl.found=true")
 	flags.StringVarP(&r.Namespace, "namespace", "n", "", "`NAMESPACE` for objects that do not specify one")
 	flags.StringVar(&r.TrustDomain, "trust-domain", "", "mesh trust `DOMAIN` of the service accounts in RoleBindings (default: that of the brokers, or cluster.local)")
 	r.ExcludeFlag(command)
-}
-
-// inClusterFlags adds the kubeconfig flags and enables reading ACLs from the Kubernetes cluster.
-func (r *aclOptions) inClusterFlags(command *cobra.Command) {
-	r.kubeconfigFlags(command)
-	r.queriesCluster = true
 }
 
 // printWarnings prints the unknown settings that may allow more than the ACLs do.
@@ -76,19 +103,7 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 		return nil, err
 	}
 	all := &inventory.Set{Inventory: &inventory.Inventory{Asked: r.asked}}
-	manifests, problems := r.readFiles(ctx, names, all)
-	if len(manifests)+len(r.ContextFiles) > 0 {
-		unread, err := readInventory(ctx, all.Inventory, r.App, manifests)
-		if err != nil {
-			return nil, errors.Join(append(problems, err)...)
-		}
-		problems = append(problems, unread...)
-	}
-	if err := all.Inventory.Tree.Check(); err != nil {
-		return nil, err // the other problems may be those of patches, which are not whole objects
-	}
-	problems = append(problems, r.selected().Choose(all), r.selected().AddRoles(all))
-	if err := errors.Join(problems...); err != nil {
+	if err := r.readManifests(ctx, names, all); err != nil {
 		return nil, err
 	}
 	if fromBrokers {
@@ -97,6 +112,9 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 			return nil, err
 		}
 		names = append(slices.Clone(names), source)
+		if roles := &all.Inventory.Roles; len(roles.KafkaNamespaces) == 0 {
+			roles.KafkaNamespaces = r.brokers.roleNamespaces
+		}
 	}
 	if err := r.selected().Finish(all); err != nil {
 		return nil, err
@@ -110,4 +128,31 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 		r.Warn(fmt.Errorf("no ACLs found in %s%s", strings.Join(names, ", "), advice))
 	}
 	return all, nil
+}
+
+// readManifests adds the named files and the context files to all.
+func (r *aclOptions) readManifests(ctx context.Context, names []string, all *inventory.Set) error {
+	manifests, problems := r.readFiles(ctx, names, all)
+	if len(manifests)+len(r.ContextFiles) > 0 {
+		unread, err := readInventory(ctx, all.Inventory, r.App, manifests)
+		if err != nil {
+			return errors.Join(append(problems, err)...)
+		}
+		problems = append(problems, unread...)
+	} else if r.SettingsFile != "" {
+		settings, err := r.Settings()
+		all.Inventory.Roles.KafkaNamespaces, problems = settings.Roles.Namespaces, append(problems, err)
+	}
+	if err := all.Inventory.Tree.Check(); err != nil {
+		return err // the other problems may be those of patches, which are not whole objects
+	}
+	if r.inspect != nil {
+		r.inspect(all.Inventory, "")
+	}
+	return errors.Join(append(problems, r.choose(all))...)
+}
+
+// choose selects the Kafka cluster, and adds the ACLs that objects declare for it.
+func (r *aclOptions) choose(all *inventory.Set) error {
+	return errors.Join(r.selected().Choose(all), r.selected().AddRoles(all))
 }

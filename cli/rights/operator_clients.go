@@ -2,11 +2,14 @@ package rights
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // operatorClientKinds maps the lowercase names of those resources to their kinds.
@@ -14,39 +17,18 @@ var operatorClientKinds = map[string]surroundings.Kind{
 	"kafkaconnect": operators.StrimziConnect, "kafkamirrormaker2": operators.StrimziMirrorMaker,
 }
 
-func isOperatorClient(kind string) bool { return operatorClientKinds[strings.ToLower(kind)].Name != "" }
+func isOperatorClient(r objectref.Ref) bool { return operatorClientKinds[r.Kind].Name != "" }
 
-// findOperatorClient returns the resource with the given kind and name. It fails unless there is
-// exactly one.
-func (q *canIOptions) findOperatorClient(inv *inventory.Inventory, kind, name string) (found *inventory.OperatorClient, err error) {
-	for i := range inv.OperatorClients {
-		object := inv.OperatorClients[i].Name
-		if !strings.EqualFold(object.Kind, kind) || object.Name != name || q.Namespace != "" && object.Namespace != q.Namespace {
-			continue
-		}
-		if found != nil {
-			return nil, ambiguousError(kind, name)
-		}
-		found = &inv.OperatorClients[i]
-	}
-	if found == nil {
-		return nil, notFoundError(kind, name)
-	}
-	return found, nil
-}
-
-func ambiguousError(kind, name string) error {
-	return fmt.Errorf("found several objects named %s/%s; select one with --namespace", kind, name)
-}
-
-func notFoundError(kind, name string) error {
-	return fmt.Errorf("%s %s not found in the manifests; add it with --context-file", kind, name)
+// findOperatorClient returns the resource that a reference selects. It fails unless there is exactly one.
+func findOperatorClient(inv *inventory.Inventory, wanted objectref.Ref) (inventory.OperatorClient, error) {
+	found := slices.DeleteFunc(slices.Clone(inv.OperatorClients), func(one inventory.OperatorClient) bool { return !wanted.Matches(one.Name) })
+	return onlyMatch(inv, wanted, found, func(one inventory.OperatorClient) verdict.Object { return one.Name })
 }
 
 // operatorClientPrincipal returns the principal of an operator-defined client in the selected Kafka
 // cluster.
-func (q *canIOptions) operatorClientPrincipal(all *inventory.Set, kind, name string) (string, error) {
-	found, err := q.findOperatorClient(all.Inventory, kind, name)
+func (q *canIOptions) operatorClientPrincipal(all *inventory.Set) (string, error) {
+	found, err := findOperatorClient(all.Inventory, q.client)
 	if err != nil {
 		return "", err
 	}
@@ -56,9 +38,9 @@ func (q *canIOptions) operatorClientPrincipal(all *inventory.Set, kind, name str
 		q.withoutMesh = true
 		return "User:" + user, nil
 	case secret != "":
-		return q.kafkaUser(all, secret)
+		return q.kafkaUser(all, objectref.Ref{Kind: objectref.KafkaUser, Namespace: q.client.Namespace, Name: secret})
 	default:
-		return q.unauthenticated(all.Inventory, found)
+		return q.unauthenticated(all.Inventory, &found)
 	}
 }
 
@@ -69,10 +51,10 @@ func (q *canIOptions) unauthenticated(inv *inventory.Inventory, found *inventory
 	if first, _, _ := strings.Cut(found.Bootstrap(q.alias), ","); q.to.Host == "" && at.to.Set(strings.TrimSpace(first)) != nil {
 		return "", fmt.Errorf("%s has neither credentials nor bootstrap servers for this cluster; specify its principal with --principal, or MirrorMaker's cluster with --alias", found.Name)
 	}
-	principal, err := at.workload(inv, found.Name.Kind, found.Name.Name)
+	principal, err := at.workload(inv, objectref.To(found.Name))
 	if err != nil {
 		return "", fmt.Errorf("%s has no credentials, so the listener decides its principal; --principal overrides it: %w", found.Name, err)
 	}
-	q.withoutMesh = at.withoutMesh
+	q.withoutMesh, q.account = at.withoutMesh, at.account
 	return principal, nil
 }

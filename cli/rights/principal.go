@@ -13,64 +13,60 @@ import (
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
+// principalOptions holds the flags of the principal command.
+type principalOptions struct {
+	*app.App
+	files      []string
+	to         app.Address
+	connection cluster.ConnectionFlags
+	output     string
+}
+
 func principalCommand(a *app.App) *cobra.Command {
-	var to app.Address
-	var connection cluster.ConnectionFlags
-	var output string
+	p := &principalOptions{App: a}
 	command := &cobra.Command{
-		Use:   "principal FILE|DIRECTORY|-... | KIND/NAME...",
+		Use:   "principal [CLIENT...] [FILE|DIRECTORY|-...]",
 		Short: "Show the Kafka principal a workload authenticates as",
 		Long: `Show the Kafka principal that a workload authenticates as, for use in ACLs,
-quotas and super.users. The principal depends on the listener. With mesh
-identity it is the client's service account. Otherwise it is the certificate
-subject, the SASL user, or User:ANONYMOUS.
+quotas and super.users. With mesh identity it is the client's service account.
+Otherwise it is the certificate subject, the SASL user, or User:ANONYMOUS.
 
-A client in ambient mode has mesh identity too, provided that the broker's
-sidecar accepts HBONE and no waypoint is in between.
+CLIENT is KIND/NAME, such as deploy/checkout or sa/checkout, or NAMESPACE/NAME.
+Without one, all workloads are shown. Each has a line for every listener that
+its configuration refers to, or for the one selected with --to.
 
-KIND/NAME selects a workload in the cluster, represented by its newest pod, or a
-single pod with pod/NAME. KafkaConnect, KafkaMirrorMaker2 and KafkaBridge
-resources count as workloads.
-
-With files, the brokers come from the manifests and --context-file, after the
-webhook's changes: either pods and their Services, or a Strimzi Kafka resource.
-
-The output covers the listeners that the workload's configuration refers to, or
-the one selected with --to.
+The workloads and brokers come from the cluster, or from the manifests of -f, -k
+and the arguments.
 
 Exit codes:
   0  every workload has a principal
   1  a workload is rejected, or its principal is unknown
   2  invalid usage or unreadable input`,
-		Example: `  # Show the principal to use in ACLs for a Deployment
-  sluice principal --context-file kafka.yaml checkout.yaml
+		Example: `  # Show the principal of a running Deployment
+  sluice principal deploy/checkout -n shop
 
-  # Show the principal of a running Deployment
-  sluice principal -n shop deployment/checkout
+  # Show those of all workloads in some manifests
+  sluice principal -f checkout.yaml --context-file kafka.yaml
 
   # Show the principal on another listener
-  sluice principal --context-file kafka.yaml --to kafka.events:9093 \
-    checkout.yaml`,
-		Args:              app.AtLeastOneFile,
+  sluice principal shop/checkout --to kafka.events:9093 -k overlays/prod`,
 		ValidArgsFunction: app.CompleteManifests,
-		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			inv, problems, err := loadInventory(ctx, a, &connection, arguments)
-			if err != nil {
-				return err
-			}
-			return writePrincipals(a, inv, problems, to, output == "json")
-		}),
+		RunE:              app.Running(p.run),
 	}
+	command.Flags().StringArrayVarP(&p.files, "filename", "f", nil, "read manifests from `FILE`, a directory or - instead of the cluster (repeatable)")
+	_ = command.MarkFlagFilename("filename", app.ManifestExtensions...)
+	a.KustomizeFlagFor(command, &p.files)
 	a.ReviewFlags(command)
-	a.KustomizeFlag(command)
-	cluster.Flags(command, &connection.Cluster)
-	command.Flags().Var(&to, "to", "broker `HOST:PORT`, as the client would configure it")
-	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
+	command.Flags().Lookup("namespace").Usage = "`NAMESPACE` of the client, and of objects without one"
+	cluster.Flags(command, &p.connection.Cluster)
+	command.Flags().Var(&p.to, "to", "broker `HOST:PORT`, as the client would configure it")
+	app.Choose(command, &p.output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
@@ -85,38 +81,59 @@ type principalJSON struct {
 	byMesh    bool
 }
 
-// loadInventory reads files, or the named workloads from the cluster.
-func loadInventory(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, arguments []string) (inv *inventory.Inventory, problems []error, err error) {
-	inv = &inventory.Inventory{}
-	var wanted []objectRef
-	for _, argument := range arguments {
-		if object, ok := parseRef(argument); ok && !exists(argument) {
-			wanted = append(wanted, object)
-		}
+func (p *principalOptions) run(ctx context.Context, arguments []string) error {
+	inv := &inventory.Inventory{}
+	selected, problems, err := p.load(ctx, inv, arguments)
+	if err != nil {
+		return err
 	}
-	switch len(wanted) {
-	case 0:
-		problems, err = readInventory(ctx, inv, a, a.Inputs(arguments))
-	case len(arguments):
-		if err = loadCluster(ctx, inv, a, connection, wanted...); err == nil {
-			err = keepWanted(inv, wanted, a.Namespace)
-		}
-	default:
-		err = errors.New("specify either files or workloads in the cluster, not both")
-	}
-	return inv, problems, err
-}
-
-func writePrincipals(a *app.App, inv *inventory.Inventory, problems []error, to app.Address, asJSON bool) error {
-	outcome := app.Tally{App: a}
+	outcome := app.Tally{App: p.App}
 	outcome.Count(problems)
 	var all []principalJSON
-	for _, client := range inv.Clients {
-		all = append(all, principalsOf(inv, client, to)...)
+	shown := map[verdict.Object]bool{}
+	for _, one := range selected {
+		var own []principalJSON
+		if one.client != nil {
+			own = principalsOf(inv, one.client, p.to)
+		} else if !shown[one.account] { // its workloads come first, and say more
+			own = accountPrincipals(inv, one.account, p.to)
+		}
+		all, shown[one.account] = append(all, own...), shown[one.account] || len(own) > 0
 	}
-	if len(all) == 0 && !outcome.Unusable {
-		return emptyResultError(inv, to)
+	switch {
+	case len(all) > 0 || outcome.Unusable:
+		return writePrincipals(p.App, all, &outcome, p.output == "json")
+	case len(selected) == 0:
+		return errors.New("no workloads found in the manifests")
+	case selected[0].client == nil && len(inv.Listeners) > 0:
+		return errors.New("a service account only has a principal on a listener with mesh identity, and none was found; name a workload instead")
+	default:
+		return emptyResultError(inv, p.to)
 	}
+}
+
+// accountPrincipals returns a service account's principal on each listener with mesh identity, or only
+// at to if that is set.
+func accountPrincipals(inv *inventory.Inventory, account verdict.Object, to app.Address) (all []principalJSON) {
+	selected := inv.EndpointsAt(topology.Origin{Namespace: account.Namespace}, links.Address(to))
+	for i := range inv.Listeners {
+		listener := &inv.Listeners[i]
+		if listener.By != pods.KnownByMesh || len(listener.Addresses) == 0 ||
+			to.Host != "" && !slices.ContainsFunc(selected, func(at inventory.Endpoint) bool { return at.Listener == listener }) {
+			continue
+		}
+		one := principalJSON{
+			Object: account, To: listener.Addresses[0].String(), Listener: listener.Listener,
+			Principal: listener.Account(account.Namespace, account.Name), Because: "the mesh authenticates the service account of a pod in the mesh",
+		}
+		if !slices.Contains(all, one) {
+			all = append(all, one)
+		}
+	}
+	return all
+}
+
+func writePrincipals(a *app.App, all []principalJSON, outcome *app.Tally, asJSON bool) error {
 	list := app.Array{To: a.Stdout, Opening: "[", Closing: "]\n"}
 	var err error
 	var rows [][]string
@@ -150,7 +167,7 @@ func writePrincipals(a *app.App, inv *inventory.Inventory, problems []error, to 
 // A broker is not listed as its own client.
 func principalsOf(inv *inventory.Inventory, client *pipeline.Client, to app.Address) (all []principalJSON) {
 	for _, endpoint := range inv.EndpointsOf(client, links.Address(to)) {
-		if endpoint.Listener.Brokers == client.Object {
+		if config := inv.ConfigOf(endpoint.Listener); endpoint.Listener.Brokers == client.Object || config != nil && config.Brokers == client.Object && to.Host == "" {
 			continue
 		}
 		listener := *endpoint.Listener
@@ -187,8 +204,6 @@ func identityAt(inv *inventory.Inventory, client *pipeline.Client, listener *pod
 // emptyResultError explains why no principal was found.
 func emptyResultError(inv *inventory.Inventory, to app.Address) error {
 	switch {
-	case len(inv.Clients) == 0:
-		return errors.New("no workloads found in the manifests")
 	case len(inv.Listeners) == 0:
 		return errors.New("no brokers with known listeners found; add their manifests with --context-file")
 	case to.Host != "":

@@ -51,6 +51,9 @@ func readInventory(ctx context.Context, inv *inventory.Inventory, a *app.App, in
 			failed = append(failed, err)
 		}
 	})
+	for _, client := range slices.Concat(inv.Clients, inv.Others) {
+		inv.NoteController(ctx, client.Pod, client.Object.Namespace)
+	}
 	inv.DropDuplicateListeners()
 	inv.Rejection = traceRejection(ctx, func() (*pipeline.Network, error) {
 		network, _, err := review.Network(ctx, inputs, pipeline.Whole)
@@ -62,6 +65,7 @@ func readInventory(ctx context.Context, inv *inventory.Inventory, a *app.App, in
 // addObject records the listeners, authorizer config and ACLs that an object defines.
 func addObject(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, object pipeline.Request, own bool) error {
 	from := inventory.Origin{Name: workload.Identify(object.Root), Document: object.Document, Root: object.Root, Own: own}
+	inv.See(from.Name, object.Namespace)
 	found := p.Grants(ctx, object)
 	if found != nil {
 		inv.Grants = append(inv.Grants, inventory.Source{ACLSource: found, Origin: from})

@@ -2,7 +2,6 @@ package rights
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -26,8 +26,13 @@ type clientFlags struct {
 
 func (d *clientFlags) addClientFlags(command *cobra.Command) {
 	flags := command.Flags()
-	flags.StringArrayVar(&d.groups, "group", nil, "consumer `GROUP`, or connect-NAME for a sink connector (repeatable with run)")
+	flags.StringArrayVar(&d.groups, "group", nil, "consumer `GROUP` (repeatable with run)")
 	flags.StringVar(&d.transactionalID, "transactional-id", "", "the producer's transactional `ID`, if any")
+}
+
+// addRunFlags adds the flags of "run".
+func (d *clientFlags) addRunFlags(command *cobra.Command) {
+	flags := command.Flags()
 	flags.StringArrayVar(&d.reads, "consume", nil, "with run: a `TOPIC` that the client reads (repeatable)")
 	flags.StringArrayVar(&d.writes, "produce", nil, "with run: a `TOPIC` that the client writes (repeatable)")
 	flags.StringVar(&d.application, "application-id", "", "with run: the Kafka Streams application `ID` (application.id)")
@@ -35,7 +40,7 @@ func (d *clientFlags) addClientFlags(command *cobra.Command) {
 }
 
 // client returns a client with the given configuration. Flags take precedence over it.
-func (d *clientFlags) client(configured func(name string) string) *access.Client {
+func (d *clientFlags) clientWith(configured func(name string) string) *access.Client {
 	overrides := map[string]string{"transactional.id": d.transactionalID, "application.id": d.application}
 	return &access.Client{Reads: d.reads, Writes: d.writes, Groups: d.groups, Cluster: d.alias, Setting: func(name string) string {
 		if overrides[name] != "" {
@@ -45,65 +50,28 @@ func (d *clientFlags) client(configured func(name string) string) *access.Client
 	}}
 }
 
-// query is the parsed can-i question: either explicit requirements, or a workload whose
-// configuration determines them.
-type query struct {
-	request access.Request
-	objectRef
-}
-
 func nothingSet(string) string { return "" }
 
-// parseQuery parses the positional arguments.
-func (q *canIOptions) parseQuery(arguments []string) (query, error) {
-	d, what := &q.clientFlags, arguments[0]
-	runs, produces, consumes := what == "run", what == "produce", what == "consume"
-	switch {
-	case !runs && (len(d.reads)+len(d.writes) > 0 || d.application != "" || d.alias != ""):
-		return query{}, errors.New("--consume, --produce, --application-id and --alias can only be used with run")
-	case len(d.groups) > 0 && !runs && !consumes, d.transactionalID != "" && !runs && !produces:
-		return query{}, errors.New("--group can only be used with consume and run, and --transactional-id with produce and run")
-	case runs && q.partition != "":
-		return query{}, errors.New("with run, name a partition as in --consume 'orders#3' instead of with --partition")
-	case (produces || consumes) && len(arguments) != 2:
-		return query{}, fmt.Errorf("%s takes exactly one topic", what)
-	case produces:
-		d.writes = arguments[1:]
-	case consumes && len(d.groups) != 1:
-		return query{}, errors.New("specify the consumer group with --group; for a consumer without a group, use: read topic " + arguments[1])
-	case consumes:
-		d.reads = arguments[1:]
-	case runs && len(arguments) > 2:
-		return query{}, errors.New("run takes one workload or one properties file")
-	case runs && len(arguments) == 2:
-		return q.queryForClient(arguments[1])
-	case !runs:
-		need, err := q.readNeed(arguments)
-		return query{request: access.Request{Needs: []access.Requirement{need}}}, err
-	}
-	request, err := q.requestBy(nothingSet)
-	return query{request: request}, err
-}
-
-// queryForClient interprets the argument of run as a workload, or as a properties file if such a
+// requestOfArgument interprets the argument of run as a workload, or as a properties file if such a
 // file exists.
-func (q *canIOptions) queryForClient(client string) (query, error) {
-	if object, ok := parseRef(client); ok && !exists(client) {
-		return query{objectRef: object}, nil
+func (q *questionOptions) requestOfArgument(client string) (access.Request, error) {
+	if object, err := objectref.Parse(client, q.Namespace); err == nil && object.IsWorkload() && !exists(client) {
+		q.runs = object
+		return access.Request{}, nil
 	}
 	file, err := readClientProperties(client)
 	if err != nil {
-		return query{}, err
+		return access.Request{}, err
 	}
 	request, unseen, err := q.requestFrom(file.get)
 	if len(unseen) > 0 {
-		return query{}, fmt.Errorf("%s: cannot determine %s; write the plain value into the file, or pass it with --group, --transactional-id or --application-id",
+		return request, fmt.Errorf("%s: cannot determine %s; write the plain value into the file, or pass it with --group, --transactional-id or --application-id",
 			client, file.describe(unseen))
 	}
 	if err == nil && len(q.reads) > 0 && !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return need.Resource == access.Group }) && q.alias == "" {
 		q.Warn(fmt.Errorf("%s does not set group.id, so this checks a consumer without a group; pass its group with --group", client))
 	}
-	return query{request: request}, err
+	return request, err
 }
 
 // exists reports whether a file or directory exists.
@@ -113,8 +81,8 @@ func exists(file string) bool {
 }
 
 // requestBy returns the request of a client with the given configuration.
-func (q *canIOptions) requestBy(configured func(name string) string) (access.Request, error) {
-	client := q.client(configured)
+func (q *questionOptions) requestBy(configured func(name string) string) (access.Request, error) {
+	client := q.clientWith(configured)
 	if err := checkWholeTopics(client); err != nil {
 		return access.Request{}, err
 	}
@@ -122,11 +90,27 @@ func (q *canIOptions) requestBy(configured func(name string) string) (access.Req
 	if err != nil {
 		return request, fmt.Errorf("%w; use --consume, --produce, --group and --alias for what the configuration does not specify", err)
 	}
+	q.addTransactionalID(&request, client.Setting("application.id"))
 	return request, q.narrow(request.Needs)
 }
 
+// addTransactionalID adds --transactional-id for a client whose configuration would not use it.
+func (q *questionOptions) addTransactionalID(request *access.Request, application string) {
+	need := access.Requirement{Operation: access.Write, Pattern: access.Pattern{Resource: access.TransactionalID, Name: q.transactionalID}}
+	if q.transactionalID == "" || slices.Contains(request.Needs, need) {
+		return
+	}
+	if application != "" && q.transactionalID != application+"-*" && !slices.ContainsFunc(request.Needs, func(other access.Requirement) bool { return other.Resource == access.TransactionalID }) {
+		q.Warn(fmt.Errorf("with exactly-once processing, Kafka Streams generates its own transactional IDs; to cover those, use --transactional-id '%s-*'", application))
+	}
+	if application != "" && q.transactionalID == application+"-*" {
+		need.Name, need.Prefixed = application+"-", true
+	}
+	request.Needs, request.Idempotent = append(request.Needs, need), false
+}
+
 // requestFrom is requestBy for a configuration with unknown values. unseen lists those that matter.
-func (q *canIOptions) requestFrom(property func(name string) (value string, known bool)) (request access.Request, unseen []string, err error) {
+func (q *questionOptions) requestFrom(property func(name string) (value string, known bool)) (request access.Request, unseen []string, err error) {
 	worker, _ := property("config.storage.topic")
 	request, err = q.requestBy(func(name string) string {
 		value, known := property(name)
@@ -141,19 +125,19 @@ func (q *canIOptions) requestFrom(property func(name string) (value string, know
 	return request, slices.Compact(unseen), err
 }
 
-// requestOf returns the query's explicit request, or derives it from the workload's properties.
-func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, want query) (access.Request, error) {
+// requestOf returns the question's explicit request, or derives it from the workload's properties.
+func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, explicit access.Request) (access.Request, error) {
 	switch {
-	case want.name == "":
-		return want.request, nil
-	case isOperatorClient(want.kind):
-		found, err := q.findOperatorClient(inv, want.kind, want.name)
+	case q.runs.Name == "":
+		return explicit, nil
+	case isOperatorClient(q.runs):
+		found, err := findOperatorClient(inv, q.runs)
 		if err != nil {
 			return access.Request{}, err
 		}
 		return q.requestBy(func(name string) string { return found.Settings[name] })
 	}
-	client, err := q.find(inv, want.kind, want.name)
+	client, err := find(inv, q.runs)
 	if err != nil {
 		return access.Request{}, err
 	}
@@ -174,35 +158,4 @@ func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, w
 		return request, fmt.Errorf("cannot determine %s of %s; add its ConfigMaps with --context-file, or pass its properties file instead", strings.Join(unseen, ", "), client.Object)
 	}
 	return request, err
-}
-
-// readNeed parses OPERATION RESOURCE NAME and --partition.
-func (r *aclOptions) readNeed(arguments []string) (need access.Requirement, err error) {
-	if len(arguments) == 2 {
-		if kind, name, ok := strings.Cut(arguments[1], "/"); ok && name != "" { // kubectl's spelling, topics/orders
-			arguments = []string{arguments[0], strings.TrimSuffix(kind, "s"), name}
-		}
-	}
-	if len(arguments) < 2 {
-		return need, errors.New("specify an operation, a resource type and a name, for example: read topic orders")
-	}
-	if need.Operation, err = access.OperationNamed(arguments[0]); err != nil {
-		return need, err
-	}
-	if need.Resource, err = access.ResourceNamed(arguments[1]); err != nil {
-		return need, err
-	}
-	switch possible := need.Resource.Operations(); {
-	case possible&need.Operation == 0:
-		return need, fmt.Errorf("operation %s does not apply to a %s; valid operations: %s", need.Operation, arguments[1], possible)
-	case need.Resource == access.Cluster && len(arguments) == 2:
-		need.Name = access.ClusterName
-	case len(arguments) != 3 || need.Resource == access.Cluster && arguments[2] != access.ClusterName:
-		return need, fmt.Errorf("specify exactly one %s name; only the cluster resource takes no name", arguments[1])
-	default:
-		need.Name = arguments[2]
-	}
-	needs := []access.Requirement{need}
-	err = r.narrow(needs)
-	return needs[0], err
 }

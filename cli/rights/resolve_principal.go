@@ -10,83 +10,63 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/verdict"
 )
-
-// workloadKinds lists the lowercase workload kinds that --as accepts.
-var workloadKinds = []string{"pod", "deployment", "statefulset", "daemonset", "replicaset", "job", "cronjob"}
 
 // resolvePrincipal returns the principal selected by --principal or --as.
 func (q *canIOptions) resolvePrincipal(all *inventory.Set) (string, error) {
 	if q.principal != "" {
 		return q.principal, validatePrincipal(q.principal)
 	}
-	kind, name, ok := strings.Cut(q.as, "/")
-	if !ok || kind == "" || name == "" || strings.Contains(name, "/") {
-		return "", errors.New("--as: expected KIND/NAME, such as kafkauser/checkout or deployment/checkout, or NAMESPACE/ACCOUNT; for other clients, use --principal")
+	var principal string
+	var err error
+	switch {
+	case q.client.Kind == objectref.KafkaUser:
+		return q.kafkaUser(all, q.client)
+	case isOperatorClient(q.client):
+		return q.operatorClientPrincipal(all)
+	case q.client.IsWorkload():
+		principal, err = q.workload(all.Inventory, q.client)
+	default:
+		if err = q.checkAccount(all); err == nil {
+			principal, err = q.accountPrincipal(all.Inventory, q.client.Namespace, q.client.Name)
+		}
 	}
-	if strings.EqualFold(kind, "kafkauser") {
-		return q.kafkaUser(all, name)
-	}
-	if isOperatorClient(kind) {
-		return q.operatorClientPrincipal(all, kind, name)
-	}
-	principalOf := q.account
-	if as, ok := parseRef(q.as); ok {
-		kind, principalOf = as.kind, q.workload
-	}
-	principal, err := principalOf(all.Inventory, kind, name)
 	if err != nil {
 		return "", fmt.Errorf("--as: %w", err)
 	}
 	return principal, nil
 }
 
-func (q *canIOptions) kafkaUser(all *inventory.Set, name string) (string, error) {
-	var found []*objects.ACLSource
-	for _, object := range all.Objects {
-		if object.Principal != "" && object.Object.Name == name && (q.Namespace == "" || object.Object.Namespace == q.Namespace) {
-			found = append(found, object)
-		}
+func (q *canIOptions) kafkaUser(all *inventory.Set, wanted objectref.Ref) (string, error) {
+	found := slices.DeleteFunc(slices.Clone(all.Objects), func(object *objects.ACLSource) bool {
+		// Other operators have other kinds for users.
+		user := object.Object
+		user.Kind = objectref.KafkaUser
+		return object.Principal == "" || !wanted.Matches(user)
+	})
+	if len(found) == 0 {
+		return "", fmt.Errorf("--as: KafkaUser %s not found in the manifests; use --principal User:CN=%[1]s for a TLS user, or User:%[1]s for a user with a password", wanted.Name)
 	}
-	switch len(found) {
-	case 1:
-		q.withoutMesh = true
-		return found[0].Principal, nil
-	case 0:
-		return "", fmt.Errorf("--as: KafkaUser %s not found in the manifests; use --principal User:CN=%[1]s for a TLS user, or User:%[1]s for a user with a password", name)
-	default:
-		return "", fmt.Errorf("--as: found several KafkaUsers named %s; select one with --namespace", name)
+	user, err := onlyMatch(all.Inventory, wanted, found, func(object *objects.ACLSource) verdict.Object { return object.Object })
+	if err != nil {
+		return "", fmt.Errorf("--as: %w", err)
 	}
+	q.withoutMesh = true
+	return user.Principal, nil
 }
 
-// find returns the workload with the given kind and name. It fails unless there is exactly one.
-func (q *canIOptions) find(inv *inventory.Inventory, kind, name string) (*pipeline.Client, error) {
-	var found []*pipeline.Client
-	for _, clients := range [][]*pipeline.Client{inv.Clients, inv.Others} {
-		for _, client := range clients {
-			object := client.Object
-			if strings.EqualFold(object.Kind, kind) && object.Name == name && (q.Namespace == "" || object.Namespace == q.Namespace) {
-				found = append(found, client)
-			}
-		}
-	}
-	switch len(found) {
-	case 0:
-		return nil, notFoundError(kind, name)
-	case 1:
-		return found[0], nil
-	default:
-		return nil, ambiguousError(kind, name)
-	}
+func accountSubject(namespace, name string) access.RoleSubject {
+	return access.RoleSubject{Kind: "ServiceAccount", Namespace: namespace, Name: name}
 }
 
 // workload returns the principal of a workload's pods.
-func (q *canIOptions) workload(inv *inventory.Inventory, kind, name string) (string, error) {
-	client, err := q.find(inv, kind, name)
+func (q *canIOptions) workload(inv *inventory.Inventory, wanted objectref.Ref) (string, error) {
+	client, err := find(inv, wanted)
 	if err != nil {
 		return "", err
 	}
@@ -100,11 +80,14 @@ func (q *canIOptions) workload(inv *inventory.Inventory, kind, name string) (str
 	if len(principals) == 0 {
 		return "", emptyResultError(inv, q.to)
 	}
+	if account := objectref.AccountOf(client.Account()); !q.withoutMesh {
+		q.account = accountSubject(account.Namespace, account.Name)
+	}
 	return only(principals)
 }
 
-// account returns the principal of a service account. Only listeners with mesh identity have one.
-func (q *canIOptions) account(inv *inventory.Inventory, namespace, name string) (string, error) {
+// accountPrincipal returns the principal of a service account. Only listeners with mesh identity have one.
+func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name string) (string, error) {
 	var principals []string
 	var meshed []*pods.ClientListener
 	var other *pods.ClientListener
@@ -124,6 +107,7 @@ func (q *canIOptions) account(inv *inventory.Inventory, namespace, name string) 
 		if err := q.checkWorkloadsOf(inv, namespace, name, meshed); err != nil {
 			return "", err
 		}
+		q.account = accountSubject(namespace, name)
 		return only(principals)
 	case other == nil:
 		return "", fmt.Errorf("the principal of service account %s/%s depends on the brokers' manifests; add them with --context-file", namespace, name)
@@ -207,24 +191,4 @@ func validatePrincipal(principal string) error {
 	default:
 		return nil
 	}
-}
-
-// clusterOfClient returns the workloads or the resource of the one cluster that the client of --as
-// connects to. It returns nil if there is no such cluster, or no other.
-func (q *canIOptions) clusterOfClient(inv *inventory.Inventory, as objectRef) (names []pods.ClusterName) {
-	client, err := q.find(inv, as.kind, as.name)
-	if err != nil {
-		return nil // resolvePrincipal reports it
-	}
-	reached := inv.BrokersAt(inv.EndpointsOf(client, links.Address(q.to)))
-	isOther := func(one *inventory.BrokerConfig) bool { return one.SameCluster(reached[0]) != mesh.Yes }
-	if len(reached) == 0 || slices.ContainsFunc(reached, isOther) || !slices.ContainsFunc(inv.Brokers, isOther) {
-		return nil
-	}
-	for _, one := range inv.Brokers {
-		if !isOther(one) {
-			names = append(names, one.Cluster)
-		}
-	}
-	return names
 }

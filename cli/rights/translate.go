@@ -34,13 +34,23 @@ Exit codes:
   1  the permissions would differ
   2  invalid usage or unreadable input`,
 		Example: `  # Migrate clients from passwords to certificates, one at a time
-  sluice acl translate --acls acls \
-    User:checkout User:CN=checkout User:mail User:CN=mail > add.sh`,
-		RunE: app.Running(w.translate),
+  sluice acl translate -f acls.txt \
+    User:checkout User:CN=checkout User:mail User:CN=mail > add.sh
+
+  # Move a client to mesh identity, using the ACLs that the brokers have
+  sluice acl translate --live User:CN=checkout \
+    User:spiffe://cluster.local/ns/shop/sa/checkout
+
+  # Print an ACL listing instead of commands
+  sluice acl translate -k overlays/prod -o list User:mail User:CN=mail`,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              app.Running(w.translate),
 	}
 	w.aclsFlag(command)
 	w.bootstrapFlag(command)
 	w.clusterFlags(command)
+	w.ContextFlag(command)
+	w.SettingsFlag(command)
 	w.formFlag(command, asCommands, asList)
 	return command
 }
@@ -56,8 +66,17 @@ func (w *aclWriter) translate(ctx context.Context, arguments []string) error {
 	}
 	w.printWarnings(all)
 	index := all.Index()
+	hasACLs := func(principal string) bool {
+		return slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == principal && !b.IsReceipt() })
+	}
 	for _, old := range slices.Sorted(maps.Keys(names)) {
-		if !slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == old && !b.IsReceipt() }) {
+		// ACLs that were added for a SPIFFE ID without a type can be moved to the right principal.
+		if !hasACLs(old) && withType(old) != old {
+			names[withType(old)] = names[old]
+			delete(names, old)
+			old = withType(old)
+		}
+		if !hasACLs(old) {
 			return fmt.Errorf("no ACLs found for %s", old)
 		}
 	}
@@ -103,8 +122,8 @@ func pairs(arguments []string) (map[string]string, error) {
 	names := map[string]string{}
 	var all []string
 	for i := 0; i < len(arguments); i += 2 {
-		names[arguments[i]] = arguments[i+1]
-		all = append(all, arguments[i], arguments[i+1])
+		names[arguments[i]] = withType(arguments[i+1])
+		all = append(all, arguments[i], withType(arguments[i+1]))
 	}
 	for i, name := range all {
 		if err := validatePrincipal(name); err != nil {

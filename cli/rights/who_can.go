@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -14,33 +15,33 @@ import (
 )
 
 func whoCanCommand(a *app.App) *cobra.Command {
-	r := &aclOptions{App: a}
+	r := &questionOptions{aclOptions: aclOptions{App: a}, anyClient: true}
 	var all bool
 	var output string
 	command := &cobra.Command{
-		Use:   "who-can OPERATION RESOURCE NAME",
+		Use:   "who-can produce|consume TOPIC | VERB RESOURCE NAME | --all",
 		Short: "List the principals that Kafka ACLs allow to do something",
 		Long: `List the super users and every principal that has an ACL on a resource, and show
-whether each may perform the operation. User:* stands for all other principals.
-Arguments and ACL sources are the same as for can-i. For creating and deleting a
-topic, the list includes the principals that have this operation on the cluster.
+whether each is allowed. User:* stands for all other principals.
 
-A principal that has only some partitions of a topic is listed as NO, with their
-numbers. With --partition, ?? marks those that are allowed only if the brokers
-have partition ACLs on, and the input does not show that.
+The arguments and the sources of ACLs are those of "sluice can-i". Without
+--group, "consume" only checks the topic.
 
 With --all, list the permissions of all principals on all resources. If several
-lines match a name, the one with the longest prefix applies. User:* stands for
-every principal that is not listed separately. If its list is long, the others
-end with "as User:*" instead of repeating it.`,
-		Example: `  # List who can read a topic, according to the cluster's KafkaUsers
-  sluice who-can read topic orders
+lines match a name, the one with the longest prefix applies.`,
+		Example: `  # List who can write to a topic, according to the cluster's objects
+  sluice who-can produce orders
 
-  # Use the output of kafka-acls.sh --list instead
-  sluice who-can read topic orders --acls acls
+  # Use the ACLs that the brokers have
+  sluice who-can consume orders --group billing --live
 
-  # List all permissions that the manifests would grant
-  sluice who-can --all --acls manifests/`,
+  # Use the output of kafka-acls.sh --list
+  sluice who-can delete topics orders -f acls.txt
+
+  # List all permissions that an overlay would grant
+  sluice who-can --all -k overlays/prod`,
+		ValidArgsFunction:     r.completeQuestion,
+		DisableFlagsInUseLine: true,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
 			if all {
 				return r.listAll(ctx, arguments, output == "json")
@@ -50,18 +51,19 @@ end with "as User:*" instead of repeating it.`,
 	}
 	r.aclsFlag(command)
 	r.bootstrapFlag(command)
-	r.inClusterFlags(command)
 	r.clusterFlags(command)
 	r.partitionFlags(command)
+	r.ContextFlag(command)
 	r.SettingsFlag(command)
+	r.addClientFlags(command)
 	command.Flags().BoolVar(&all, "all", false, "list all permissions of all principals")
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
-func (r *aclOptions) listAll(ctx context.Context, arguments []string, asJSON bool) error {
+func (r *questionOptions) listAll(ctx context.Context, arguments []string, asJSON bool) error {
 	switch {
-	case len(arguments) > 0:
+	case len(arguments)+len(r.groups) > 0 || r.transactionalID != "":
 		return errors.New("--all takes no operation or resource")
 	case r.partition != "":
 		return errors.New("--all takes no --partition; it lists all partitions that have grants")
@@ -132,21 +134,21 @@ func (a addresses) String() string {
 	}
 }
 
-func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON bool) error {
-	need, err := r.readNeed(arguments)
+func (r *questionOptions) listHolders(ctx context.Context, arguments []string, asJSON bool) error {
+	request, err := r.parseQuestion(arguments)
 	if err != nil {
 		return err
 	}
-	all, err := r.loadToList(ctx, need)
+	all, err := r.loadToList(ctx, request)
 	if err != nil {
 		return err
 	}
-	if all.HasGrantFor(need, "") {
+	if slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return all.HasGrantFor(need, "") }) {
 		r.warnOfSupport(all.Partitions)
 	}
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	var rows [][]string
-	for _, item := range holdersOf(all, need) {
+	for _, item := range holdersOfRequest(all, request) {
 		if asJSON {
 			if err := list.Add(item); err != nil {
 				return err
@@ -167,29 +169,40 @@ func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON
 	return r.WriteTable(nil, rows)
 }
 
-// loadToList loads the ACLs for who-can. It fails if the principals that meet a requirement depend on
+// loadToList loads the ACLs for who-can. It fails if the principals that may make a request depend on
 // uncertain ACLs.
-func (r *aclOptions) loadToList(ctx context.Context, need access.Requirement) (*inventory.Set, error) {
+func (r *aclOptions) loadToList(ctx context.Context, request access.Request) (*inventory.Set, error) {
 	r.Weighs = true
 	all, err := r.load(ctx)
 	if err != nil {
 		return nil, err
 	}
 	r.printWarnings(all)
-	err = all.Settle(func(variant *inventory.Set) string {
+	needs := slices.Clone(request.Needs)
+	if request.Client { // a Deny on Describe stops a client too
+		for _, need := range request.Needs {
+			needs = append(needs, access.Requirement{Operation: access.Describe, Pattern: need.Pattern})
+		}
+	}
+	return all, all.Settle(func(variant *inventory.Set) string {
 		var holders strings.Builder
-		index := variant.Index()
-		partitionsOf := index.GrantedPartitions(need)
-		for _, one := range index.Holders(need) {
-			var partitions []int32
-			if !one.Allowed {
-				partitions = partitionsOf(one.Principal)
-			}
-			if one.Principal != inventory.Bystander && (one.Allowed || one.By != nil || partitions != nil) {
-				fmt.Fprintln(&holders, one.Principal, one.Allowed, one.From, partitions, inventory.RestsOnGrant(need, one.Decision))
-			}
+		for _, need := range needs {
+			describeHolders(&holders, variant.Index(), need)
 		}
 		return holders.String()
 	})
-	return all, err
+}
+
+// describeHolders writes a text that is equal for equal answers.
+func describeHolders(to *strings.Builder, index *access.Index, need access.Requirement) {
+	partitionsOf := index.GrantedPartitions(need)
+	for _, one := range index.Holders(need) {
+		var partitions []int32
+		if !one.Allowed {
+			partitions = partitionsOf(one.Principal)
+		}
+		if one.Principal != inventory.Bystander && (one.Allowed || one.By != nil || partitions != nil) {
+			fmt.Fprintln(to, need, one.Principal, one.Allowed, one.From, partitions, inventory.RestsOnGrant(need, one.Decision))
+		}
+	}
 }

@@ -36,6 +36,12 @@ func (c Cluster) Config() (*rest.Config, error) {
 	return config, nil
 }
 
+// Namespace returns the namespace that kubectl would use without --namespace, or "" if there is no kubeconfig.
+func (c Cluster) Namespace() string {
+	namespace, _, _ := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(c.rules(), &clientcmd.ConfigOverrides{CurrentContext: c.Context}).Namespace()
+	return namespace
+}
+
 // Contexts returns the sorted context names in the kubeconfig, or nil if it cannot be read.
 func (c Cluster) Contexts() []string {
 	read, err := c.rules().Load()

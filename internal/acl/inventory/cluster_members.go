@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -39,6 +40,25 @@ func (inv *Inventory) BrokersAt(endpoints []Endpoint) (all []*BrokerConfig) {
 		}
 	}
 	return all
+}
+
+// ClusterOf returns the workloads or the resource of the one cluster that clients connect to, at an address
+// or else at those in their configuration. It returns nil if there is no such cluster, or no other.
+func (inv *Inventory) ClusterOf(clients []*links.Client, to links.Address) (names []pods.ClusterName) {
+	var reached []*BrokerConfig
+	for _, client := range clients {
+		reached = append(reached, inv.BrokersAt(inv.EndpointsOf(client, to))...)
+	}
+	isOther := func(one *BrokerConfig) bool { return one.SameCluster(reached[0]) != mesh.Yes }
+	if len(reached) == 0 || slices.ContainsFunc(reached, isOther) || !slices.ContainsFunc(inv.Brokers, isOther) {
+		return nil
+	}
+	for _, one := range inv.Brokers {
+		if !isOther(one) {
+			names = append(names, one.Cluster)
+		}
+	}
+	return names
 }
 
 var errUnknownCluster = errors.New("it may connect to another Kafka cluster; add the brokers' ConfigMaps and the Services of their quorum with --context-file")

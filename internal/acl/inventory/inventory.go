@@ -43,6 +43,9 @@ type Inventory struct {
 	Settings []string
 	// StandaloneOperator is true if a workload runs Strimzi's User Operator.
 	StandaloneOperator bool
+	// namespaces and accounts are what See has recorded.
+	namespaces map[string]bool
+	accounts   []verdict.Object
 }
 
 // Origin records where an object came from. Own is true for inputs and live objects, and false for

@@ -7,17 +7,24 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 )
 
 // Remedy returns instructions for granting the requirements, in the form in which the principal's
-// ACLs are defined.
-func (set *Set) Remedy(index *access.Index, who access.Requester, request access.Request) string {
+// ACLs are defined. roles is nil unless Roles are in use.
+func (set *Set) Remedy(index *access.Index, who access.Requester, request access.Request, roles *RolePlace) string {
 	add, remove := index.Fix(who, request)
 	var steps, lines []string
 	for _, b := range remove {
 		steps, lines = set.step(steps, lines, b, "remove", "remove the Deny ACL", func(o *objects.ACLSource) bool { return slices.Contains(o.ACLs, b) })
 	}
+	var byRole []access.Requirement
 	for _, b := range access.Merge(add) {
+		// The controller would never revoke a manual ACL.
+		if need := (access.Requirement{Operation: b.Operation, Pattern: b.Pattern}); roles != nil && set.UserOf(who.Principal) == nil && kafkaroles.FitsRule(need) {
+			byRole = append(byRole, need)
+			continue
+		}
 		steps, lines = set.step(steps, lines, b, "add", "add", func(o *objects.ACLSource) bool { return o.Principal == who.Principal })
 	}
 	var out strings.Builder
@@ -27,6 +34,9 @@ func (set *Set) Remedy(index *access.Index, who access.Requester, request access
 		}
 		out.WriteString("  " + lines[i] + "\n")
 	}
+	if len(byRole) > 0 {
+		out.WriteString(roles.steps(byRole))
+	}
 	if slices.ContainsFunc(request.Needs, access.Requirement.MeansPartition) {
 		fixed := access.New(slices.Concat(Without(set.Bindings, remove), add), set.Config).WithPartitionACLs()
 		out.WriteString(set.supportStep(fixed.Checks(who, request)))
@@ -34,21 +44,21 @@ func (set *Set) Remedy(index *access.Index, who access.Requester, request access
 	return strings.TrimSpace(out.String())
 }
 
+// UserOf returns the object, such as a KafkaUser, that defines all ACLs of a principal, or nil.
+func (set *Set) UserOf(principal string) *objects.ACLSource {
+	if at := slices.IndexFunc(set.Objects, func(o *objects.ACLSource) bool { return o.Principal == principal }); at >= 0 {
+		return set.Objects[at]
+	}
+	return nil
+}
+
 // step appends one line of a remedy and its heading. A Strimzi KafkaUser gets a rule, because the
-// operator would revert any other change. So does a Role, because its controller would never revoke a
-// manual ACL. Otherwise the line is a kafka-acls.sh command.
+// operator would revert any other change. Otherwise the line is a kafka-acls.sh command.
 func (set *Set) step(steps, lines []string, b access.Binding, verb, action string, writes func(*objects.ACLSource) bool) (where, what []string) {
 	if i := slices.IndexFunc(set.Objects, writes); i >= 0 && strings.HasPrefix(set.Objects[i].Object.APIVersion, "kafka.strimzi.io/") {
 		if rule, err := access.UserRule(b); err == nil {
 			return append(steps, fmt.Sprintf("in %s, %s", set.Objects[i].Object, action)), append(lines, rule)
 		}
-	}
-	if rule, ok := roleRule(b); ok && set.hasRoles && verb == "add" && !slices.ContainsFunc(set.Objects, writes) {
-		role := "a Role"
-		if set.roleNamespace != "" {
-			role += " of namespace " + set.roleNamespace
-		}
-		return append(steps, fmt.Sprintf("in %s that is bound only to %s, add", role, b.Principal)), append(lines, rule)
 	}
 	command, err := access.Command(b, verb)
 	if err != nil {
@@ -57,20 +67,33 @@ func (set *Set) step(steps, lines []string, b access.Binding, verb, action strin
 	return append(steps, action+" with kafka-acls.sh"), append(lines, command)
 }
 
-// roleRule returns an Allow ACL as an item of a Role's rules. ok is false if a rule cannot express it.
-func roleRule(b access.Binding) (rule string, ok bool) {
-	r := access.RoleRule{Resources: []string{strings.ToLower(b.Resource.String()) + "s"}}
-	for operation := range b.Operation.Each() {
-		r.Verbs = append(r.Verbs, strings.ToLower(operation.String()))
-	}
-	names := ""
-	if b.Resource != access.Cluster {
-		if r.Names = []string{b.Name}; b.Prefixed {
-			r.Names[0] += "*"
+// steps returns the commands that grant the requirements, and the objects that they print.
+func (p *RolePlace) steps(needs []access.Requirement) string {
+	whole := p.Grant
+	whole.Needs = needs
+	var commands, manifests []string
+	for _, grant := range whole.Split() {
+		manifest, err := grant.Manifest()
+		if err != nil {
+			return "grant it with a Role, which fails because " + err.Error() + "\n"
 		}
-		names = fmt.Sprintf(", resourceNames: [%q]", r.Names[0])
+		commands, manifests = append(commands, grant.Command(p.cluster)+"\n"), append(manifests, manifest)
 	}
-	meant, err := r.Bindings(b.Principal)
-	rule = fmt.Sprintf("- {apiGroups: [%s], resources: [%s]%s, verbs: [%s]}", access.RoleGroup, r.Resources[0], names, strings.Join(r.Verbs, ", "))
-	return rule, err == nil && slices.Equal(access.Merge(meant), []access.Binding{b})
+	where := "Kafka's namespace"
+	if p.Namespace != "" {
+		where = "namespace " + p.Namespace
+	}
+	text := "grant it with a Role in " + where + "\n" + indent(strings.Join(commands, "")) + "which applies\n" + indent(strings.Join(manifests, "---\n"))
+	for _, doubt := range p.Doubts {
+		text += doubt.Error() + "\n"
+	}
+	return text
+}
+
+func indent(text string) string {
+	var out strings.Builder
+	for line := range strings.Lines(text) {
+		out.WriteString("  " + line)
+	}
+	return out.String()
 }

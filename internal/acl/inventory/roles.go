@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 )
 
 // DefaultTrustDomain is Istio's default.
@@ -20,6 +21,8 @@ type RoleSource struct {
 	kafkaroles.Objects
 	// KafkaNamespaces lists the Kafka namespaces of the controller, according to the settings.
 	KafkaNamespaces []string
+	// Managed lists the Kafka clusters in the controller's config, if that is in the input.
+	Managed []clientconfig.ControllerCluster
 	// Live is true if the objects come from the Kubernetes cluster. Unread is set if that failed.
 	Live   bool
 	Unread []error
@@ -74,7 +77,7 @@ func (sel *Selection) AddRoles(all *Set) error {
 		sel.caution(all, fmt.Errorf("%s grants nothing, because no RoleBinding in the input refers to it", unbound[0]))
 	}
 	declared := result.ACLs()
-	all.hasRoles, all.roleNamespace = true, target.Namespace
+	all.hasRoles = true
 	if source.Live && len(declared) > 0 {
 		all.Doubts = append(all.Doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
 	}
@@ -137,7 +140,7 @@ func joinDistinct(all []error) error {
 func (sel *Selection) checkClusterLabels(all *Set, target kafkaroles.Target) error {
 	switch names := all.Inventory.Roles.Clusters(); {
 	case len(names) == 0 || slices.Contains(names, target.Name):
-	case sel.Cluster == "":
+	case sel.Cluster == "" && target.Name == "":
 		return fmt.Errorf("the label %s limits some objects to a Kafka cluster (%s); select one with --cluster", kafkaroles.ClusterLabel, Abbreviate(names))
 	default:
 		all.Doubts = append(all.Doubts, fmt.Errorf("left out the objects whose label %s is not %s (%s)", kafkaroles.ClusterLabel, target.Name, Abbreviate(names)))
@@ -157,6 +160,7 @@ func (sel *Selection) roleTarget(all *Set) (target kafkaroles.Target, err error)
 			return target, err
 		}
 	}
+	target.Name = sel.labelValue(all.Inventory, target.Namespace, target.Name)
 	target.Account, err = sel.AccountNaming(all, target.Namespace)
 	return target, err
 }

@@ -34,6 +34,9 @@ func (sel *Selection) Choose(all *Set) error {
 	inv.PlaceUsers()
 	if sel.Cluster == "" && sel.ClientsCluster != nil {
 		sel.reached = sel.ClientsCluster(inv)
+	} else if sel.Cluster != "" {
+		sel.reached = nil // of another inventory
+		sel.reached = sel.calledByController(inv)
 	}
 	clusters, brokers := sel.Clusters(inv)
 	if len(clusters) > 1 && sel.User != "" {

@@ -11,6 +11,8 @@ type Selection struct {
 	AllowIfNone         bool
 	TrustDomain         string
 	PartitionACLs       PartitionSupport
+	// ClusterLabel is the value of --cluster-label.
+	ClusterLabel string
 	// User is the KafkaUser named by --as, in UserNamespace if that is set. It selects the Kafka cluster.
 	User, UserNamespace string
 	// ClientsCluster finds the Kafka cluster of the workload named by --as, and may be nil. reached is its

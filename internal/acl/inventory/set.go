@@ -33,9 +33,8 @@ type Set struct {
 	Doubts []error
 	// Uncertain holds the ACLs that may or may not be in force. They are not in Bindings.
 	Uncertain []aclsource.Uncertain
-	// roleNamespace is Kafka's namespace if Roles declare ACLs for the cluster, as hasRoles shows.
-	roleNamespace string
-	hasRoles      bool
+	// hasRoles is true if the input has Roles with ACLs.
+	hasRoles bool
 	// Declared is true if the set comes from manifests, and Described if they include the brokers.
 	Declared, Described bool
 	// Cluster and Authorizer are the names of the Kafka cluster and of its authorizer class, if known.

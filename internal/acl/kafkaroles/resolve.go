@@ -115,8 +115,29 @@ type resolver struct {
 
 // Resolve returns what the objects grant on a Kafka cluster. Bindings in its namespace may grant
 // anything. Others count only within the names that are delegated to their namespace.
-func (o *Objects) Resolve(target Target) *Result {
-	r := &resolver{target, map[roleKey]*Role{}, map[string][]access.Pattern{}, map[string]int{}}
+func (o *Objects) Resolve(target Target) *Result { return newResolver(target).resolve(o) }
+
+// CheckDelegated returns an error unless the bindings of a namespace may grant all the requirements.
+func (o *Objects) CheckDelegated(target Target, namespace string, needs []access.Requirement) error {
+	r := newResolver(target)
+	r.resolve(o)
+	for _, need := range needs {
+		if !r.mayGrant(namespace, need.Pattern) {
+			return r.notDelegated(namespace, []access.Pattern{need.Pattern})
+		}
+	}
+	return nil
+}
+
+func newResolver(target Target) *resolver {
+	return &resolver{target, map[roleKey]*Role{}, map[string][]access.Pattern{}, map[string]int{}}
+}
+
+func (r *resolver) mayGrant(namespace string, p access.Pattern) bool {
+	return slices.ContainsFunc(r.delegated[namespace], func(own access.Pattern) bool { return own.Covers(p) })
+}
+
+func (r *resolver) resolve(o *Objects) *Result {
 	result := &Result{}
 	for _, role := range o.Roles {
 		if key := (roleKey{role.Kind, role.Namespace, role.Name}); !role.Context || r.roles[key] == nil {
@@ -243,7 +264,7 @@ func (r *resolver) permitted(binding *Binding, role *Role, outcome *Outcome) (gr
 		}
 		var refused []access.Pattern
 		for _, b := range meaning.ACLs {
-			if slices.ContainsFunc(r.delegated[role.Namespace], func(own access.Pattern) bool { return own.Covers(b.Pattern) }) {
+			if r.mayGrant(role.Namespace, b.Pattern) {
 				granted = append(granted, b)
 			} else {
 				refused = append(refused, b.Pattern)

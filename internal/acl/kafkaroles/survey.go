@@ -8,16 +8,26 @@ import (
 
 // DelegatingNamespaces returns the sorted namespaces that bind a Role with GrantVerb to another one.
 func (o *Objects) DelegatingNamespaces() []string {
-	toOthers := map[roleKey]bool{}
+	return o.delegating(func(b *Binding, team string) bool { return team != b.Namespace })
+}
+
+// DelegatingTo returns the sorted namespaces that bind a Role with GrantVerb to a namespace.
+func (o *Objects) DelegatingTo(namespace string) []string {
+	return o.delegating(func(_ *Binding, team string) bool { return team == namespace })
+}
+
+func (o *Objects) delegating(to func(b *Binding, team string) bool) []string {
+	bound := map[roleKey]bool{}
 	for _, b := range o.Bindings {
 		if slices.ContainsFunc(b.Subjects, func(s Subject) bool {
-			return strings.HasPrefix(s.Name, namespaceGroup) && s.Name != namespaceGroup+b.Namespace
+			team, ok := strings.CutPrefix(s.Name, namespaceGroup)
+			return ok && to(b, team)
 		}) {
-			toOthers[roleKey{b.RoleKind, b.Namespace, b.Role}] = true
+			bound[roleKey{b.RoleKind, b.Namespace, b.Role}] = true
 		}
 	}
 	return o.namespaces(func(role *Role) bool {
-		return toOthers[roleKey{role.Kind, role.Namespace, role.Name}] &&
+		return bound[roleKey{role.Kind, role.Namespace, role.Name}] &&
 			slices.ContainsFunc(role.Rules, func(rule Rule) bool { return slices.ContainsFunc(rule.Verbs, isGrant) })
 	})
 }

@@ -1,0 +1,237 @@
+package rights
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/yaml"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/links"
+)
+
+// grantOptions holds the flags of acl grant, which names a request and a client as can-i does.
+type grantOptions struct {
+	canIOptions
+	roleNamespace string
+}
+
+func aclGrant(a *app.App) *cobra.Command {
+	g := &grantOptions{}
+	g.App, g.Weighs = a, true
+	command := &cobra.Command{
+		Use:   "grant produce|consume TOPIC | VERB RESOURCE NAME --as CLIENT",
+		Short: "Print the Role and RoleBinding that grant a permission",
+		Long: `Print the smallest Role and RoleBinding that give a client a Kafka permission.
+The command changes nothing: pipe its output to kubectl apply, or commit it. The
+Roles controller then creates the ACLs. To revoke them, delete both objects.
+
+The arguments are those of "sluice can-i". A name that ends in * is a prefix.
+CLIENT is KIND/NAME, such as deploy/checkout or sa/checkout.
+
+Both objects go in Kafka's namespace. Sluice finds that and the client's service
+account in the cluster, or in the manifests of -f and -k. It needs neither with
+--as sa/NAME, -n and --cluster NAMESPACE/NAME.
+
+Exit codes:
+  0  the objects were printed
+  2  invalid usage or unreadable input`,
+		Example: `  # Let a Deployment write to a topic
+  sluice acl grant produce orders --as deploy/checkout -n shop |
+    kubectl apply -f -
+
+  # Let it read a topic in a consumer group, using manifests
+  sluice acl grant consume orders --group billing --as deploy/billing -f k8s/
+
+  # Let a service account manage all topics with a prefix
+  sluice acl grant create,delete topics 'shop.*' --as sa/admin -n shop \
+    --cluster kafka/events
+
+  # Grant a name that is delegated to your team's namespace
+  sluice acl grant produce shop.orders --as deploy/till --role-namespace shop`,
+		ValidArgsFunction:     g.completeQuestion,
+		DisableFlagsInUseLine: true,
+		RunE:                  app.Running(g.run),
+	}
+	g.aclsFlag(command)
+	g.kubeconfigFlags(command)
+	g.clusterFlags(command)
+	g.partitionFlags(command)
+	g.ContextFlag(command)
+	g.SettingsFlag(command)
+	g.identityFlags(command)
+	g.addClientFlags(command)
+	g.addRunFlags(command)
+	flags := command.Flags()
+	flags.StringVar(&g.roleNamespace, "role-namespace", "", "`NAMESPACE` for both objects, if the names are delegated to it (default: Kafka's)")
+	flags.StringVar(&g.ClusterLabel, "cluster-label", "", "limit the binding to the Kafka cluster with this `NAME` in rbacSync.clusters (default: only if needed)")
+	app.Choose(command, &g.output, "output", "o", "output format: `yaml|json`", "yaml", "json")
+	return command
+}
+
+func (g *grantOptions) run(ctx context.Context, arguments []string) error {
+	request, err := g.parseQuestion(arguments)
+	if err != nil {
+		return err
+	}
+	if err := g.parseClient(); err != nil {
+		return err
+	}
+	if (g.principal == "") == (g.as == "") {
+		return errNoClient
+	}
+	all, err := g.loadAny(ctx)
+	if err != nil {
+		return err
+	}
+	principal, err := g.grantee(all)
+	if err != nil {
+		return err
+	}
+	if request, err = g.requestOf(ctx, all.Inventory, request); err != nil {
+		return err
+	}
+	for i := range request.Needs {
+		need := &request.Needs[i]
+		if prefix, ok := strings.CutSuffix(need.Name, "*"); ok && prefix != "" && !need.Prefixed {
+			need.Name, need.Prefixed = prefix, true
+		}
+	}
+	place, err := g.selected().PlaceRole(all, principal, g.account, g.roleNamespace)
+	if err != nil {
+		return err
+	}
+	if place.KafkaNamespace() == "" {
+		return errors.New("cannot determine Kafka's namespace, where the Role belongs; name it with --cluster NAMESPACE/NAME, or add the brokers' manifests with -f")
+	}
+	place.Needs = request.Needs
+	manifest, err := place.Manifest()
+	if err != nil {
+		return err
+	}
+	doubts, err := g.selected().CheckGrant(all, place, request)
+	if err != nil {
+		return err
+	}
+	if place.Subject.Kind == "ServiceAccount" && place.Subject.Name == topology.DefaultAccount {
+		doubts = append(doubts, fmt.Errorf("this grants to every pod in namespace %s that has no service account of its own; give the client one first", place.Subject.Namespace))
+	}
+	for _, doubt := range slices.Concat(place.Doubts, doubts) {
+		g.Warn(doubt)
+	}
+	return g.writeManifest(manifest)
+}
+
+// loadAny reads the files or the cluster. Unlike can-i, it needs no ACLs, and it does without the
+// cluster if the flags say enough.
+func (g *grantOptions) loadAny(ctx context.Context) (*inventory.Set, error) {
+	all := &inventory.Set{Inventory: &inventory.Inventory{}}
+	if len(g.acls)+len(g.ContextFiles) > 0 {
+		if err := g.readManifests(ctx, g.acls, all); err != nil {
+			return nil, err
+		}
+		return all, nil
+	}
+	wanted := g.workloads()
+	if g.client.IsAccount() {
+		wanted = append(wanted, g.client) // its workloads show which Kafka cluster is meant
+	}
+	state, err := loadCluster(ctx, all.Inventory, g.App, &g.connection, wanted...)
+	if err == nil {
+		err = state.addTemplates(ctx, g.workloads())
+	}
+	if err == nil {
+		g.pin(all.Inventory, g.connection.Cluster.Namespace())
+		return all, g.choose(all)
+	}
+	_, unconfigured := g.connection.Cluster.Config()
+	switch {
+	case len(g.workloads()) > 0 || g.client.Kind == objectref.KafkaUser || !strings.Contains(g.Cluster, "/") && g.SettingsFile == "":
+		return nil, fmt.Errorf("%w; to work without the cluster, pass manifests with -f, or use --as sa/NAME -n NAMESPACE --cluster NAMESPACE/NAME", err)
+	case unconfigured != nil && g.connection.Cluster.Kubeconfig+g.connection.Cluster.Context != "":
+		return nil, err
+	case unconfigured == nil:
+		g.Warn(fmt.Errorf("the grant is not checked against the cluster: %w", err))
+		if g.client.IsAccount() && g.client.Namespace == "" {
+			g.client.Namespace = g.connection.Cluster.Namespace()
+		}
+	}
+	settings, err := g.Settings()
+	all.Inventory = &inventory.Inventory{Roles: inventory.RoleSource{KafkaNamespaces: settings.Roles.Namespaces}}
+	return all, err
+}
+
+// grantee returns the principal to bind, or sets g.account.
+func (g *grantOptions) grantee(all *inventory.Set) (string, error) {
+	inv := all.Inventory
+	switch {
+	case g.client.IsAccount():
+		g.account = accountSubject(g.client.Namespace, g.client.Name)
+		if len(inv.Listeners) > 0 && !slices.ContainsFunc(inv.Listeners, mayUseMesh) {
+			g.Warn(errors.New("the brokers do not use mesh identity, so a grant to a service account has no effect until it is enabled"))
+		}
+		if err := g.checkAccount(all); err != nil {
+			return "", fmt.Errorf("--as: %w", err)
+		}
+		return "", nil
+	case !g.client.IsWorkload():
+		return g.resolvePrincipal(all)
+	}
+	principal, unknown := g.resolvePrincipal(all)
+	if principal == access.Anonymous {
+		return "", fmt.Errorf("%s connects as %s, like every client that does not authenticate; enable mesh identity, and see sluice principal", g.as, principal)
+	}
+	client, err := find(inv, g.client)
+	if unknown == nil || err != nil {
+		return principal, unknown
+	}
+	// A client may be granted access before it has a sidecar, or without the brokers' manifests.
+	endpoints := inv.EndpointsOf(client, links.Address(g.to))
+	if slices.ContainsFunc(endpoints, func(to inventory.Endpoint) bool { return !mayUseMesh(*to.Listener) }) ||
+		len(inv.Listeners) > 0 && (!slices.ContainsFunc(inv.Listeners, mayUseMesh) || len(endpoints) == 0 && g.to.Host != "") {
+		return "", unknown
+	}
+	account := objectref.AccountOf(client.Account())
+	if account.Namespace == "" {
+		return "", fmt.Errorf("the namespace of %s is unknown; set it with --namespace", client.Object)
+	}
+	g.Warn(fmt.Errorf("granting to the service account of %s, which counts only if it connects with mesh identity: %s", client.Object, strings.TrimPrefix(unknown.Error(), "--as: ")))
+	g.account = accountSubject(account.Namespace, account.Name)
+	return "", nil
+}
+
+//nolint:gocritic // the signature of slices.ContainsFunc
+func mayUseMesh(listener pods.ClientListener) bool {
+	return listener.By == pods.KnownByMesh || listener.By == pods.KnownUnseen
+}
+
+func (g *grantOptions) writeManifest(manifest string) error {
+	if g.output != "json" {
+		_, err := io.WriteString(g.Stdout, manifest)
+		return err
+	}
+	list := struct {
+		APIVersion string            `json:"apiVersion"`
+		Kind       string            `json:"kind"`
+		Items      []json.RawMessage `json:"items"`
+	}{APIVersion: "v1", Kind: "List"}
+	for text := range strings.SplitSeq(manifest, "\n---\n") {
+		item, err := yaml.YAMLToJSON([]byte(text))
+		if err != nil {
+			return err
+		}
+		list.Items = append(list.Items, item)
+	}
+	return app.WriteJSON(g.Stdout, list)
+}
