@@ -180,7 +180,8 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	if err := report.checkOperators(ctx, c, s, append(operators, c.operatorsElsewhere(ctx)...)); err != nil {
 		return nil, err
 	}
-	if len(report.Pods) > 0 {
+	// The clients of a namespace may use brokers in another.
+	if len(report.Pods) > 0 || len(c.names.Namespaces) > 0 {
 		report.checkConnections(ctx, c, s)
 	}
 	report.checkBlocked(ctx, c, s)

@@ -207,12 +207,20 @@ func (c *Cluster) each(ctx context.Context, kind schema.GroupVersionKind, namesp
 
 // eachPod calls do with the JSON of every audited pod.
 func (c *Cluster) eachPod(ctx context.Context, do func(raw []byte) error) error {
-	return c.eachObject(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), c.restarted(ctx, do))
+	return c.eachPodIn(ctx, c.names.Namespaces, do)
+}
+
+// eachPodIn is like eachPod, for the given namespaces or, without any, for all.
+func (c *Cluster) eachPodIn(ctx context.Context, namespaces []string, do func(raw []byte) error) error {
+	return c.eachObjectIn(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), namespaces, c.restarted(ctx, do))
 }
 
 // eachObject calls do with the JSON of every object of a kind in the audited namespaces.
 func (c *Cluster) eachObject(ctx context.Context, kind schema.GroupVersionKind, do func(raw []byte) error) error {
-	namespaces := c.names.Namespaces
+	return c.eachObjectIn(ctx, kind, c.names.Namespaces, do)
+}
+
+func (c *Cluster) eachObjectIn(ctx context.Context, kind schema.GroupVersionKind, namespaces []string, do func(raw []byte) error) error {
 	if len(namespaces) == 0 {
 		namespaces = []string{metav1.NamespaceAll}
 	}

@@ -9,7 +9,11 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"k8s.io/apimachinery/pkg/labels"
+
 	"github.com/sluice-dev/sluice/internal/acl/flow"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -48,16 +52,23 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 		r.ConnectionsUnread = err.Error()
 		return
 	}
+	if slices.Contains(network.Unlisted, podsElsewhereUnread) {
+		r.ConnectionsUnread = podsElsewhereUnread
+	}
 	for _, member := range network.Members {
+		if !c.covers(member.Object.Namespace) && !managesKafka(member) {
+			continue
+		}
 		connections, err := network.Connections(ctx, member)
 		if err != nil {
 			r.ConnectionsUnread = err.Error()
 			return
 		}
+		connections = slices.DeleteFunc(slices.Clone(connections), c.isElsewhere)
 		if !member.IsServer() && slices.ContainsFunc(connections, func(one *pipeline.Connection) bool { return one.Server != nil && len(one.Server.Ports) > 0 }) {
 			r.ClientModes = r.ClientModes.plus(member.Proxy.Mode())
 		}
-		for _, one := range append(connections, network.DuringRestart(ctx, member)...) {
+		for _, one := range append(connections, slices.DeleteFunc(network.DuringRestart(ctx, member), c.isElsewhere)...) {
 			r.noteKafkaClient(c, one, network.PrincipalIfConnected(ctx, member, one))
 			switch {
 			case one.Server != nil && len(one.Server.Ports) > 0:
@@ -68,7 +79,9 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 		}
 	}
 	for _, one := range network.Entering(ctx) {
-		r.addConnection(one)
+		if !c.isElsewhere(one) {
+			r.addConnection(one)
+		}
 	}
 	slices.SortStableFunc(r.Connections, func(a, b Connection) int {
 		return cmp.Or(cmp.Compare(a.Server.String(), b.Server.String()), links.Compare(a.Answer, b.Answer), cmp.Compare(a.From.String(), b.From.String()))
@@ -80,6 +93,18 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 				fmt.Sprintf("no running Cluster Operator was found for %s, so it is unknown whether the operator can reach it", resource)})
 		}
 	}
+}
+
+// isElsewhere reports whether neither end of a connection is in an audited namespace.
+func (c *Cluster) isElsewhere(one *pipeline.Connection) bool {
+	return !c.covers(one.From.Object.Namespace) && (one.Server == nil || !c.covers(one.Server.Object.Namespace))
+}
+
+// managesKafka is true for Strimzi's Cluster Operator and the Roles controller. A Kafka cluster depends
+// on their connections, wherever they run.
+func managesKafka(member *pipeline.Member) bool {
+	own := labels.Set(surroundings.Labels(member.Pod.At("metadata", "labels")))
+	return labels.SelectorFromSet(strimzi.OperatorLabels).Matches(own) || own["app.kubernetes.io/name"] == clientconfig.ControllerApp
 }
 
 func (r *Report) addConnection(c *pipeline.Connection) {

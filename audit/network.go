@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
@@ -38,16 +38,19 @@ func (c *Cluster) ObjectsOf(ctx context.Context, kind surroundings.Kind) (all []
 	return all, nil
 }
 
-// Network builds the connection graph of the running cluster. A kind that cannot be listed is a gap
-// in its state.
+const podsElsewhereUnread = "the pods of other namespaces were not read, so connections to their brokers are unknown; this needs permission to list pods in all namespaces"
+
+// Network builds the connection graph of the running cluster. It has the pods of all namespaces if they
+// may be listed, because a connection depends on both ends. A kind that cannot be listed is a gap in its state.
 func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.Network, error) {
-	requests, err := c.podGroups(ctx)
+	var unlisted []string
+	requests, err := c.podGroups(ctx, nil)
+	if apierrors.IsForbidden(err) && len(c.names.Namespaces) > 0 {
+		unlisted = append(unlisted, podsElsewhereUnread)
+		requests, err = c.podGroups(ctx, c.names.Namespaces)
+	}
 	if err != nil {
 		return nil, err
-	}
-	controllers := c.podsElsewhere(ctx, map[string]string{"app.kubernetes.io/name": clientconfig.ControllerApp})
-	for _, pod := range append(c.operatorsElsewhere(ctx), controllers...) {
-		requests = append(requests, pipeline.Request{Root: pod.Root, SkipMutators: true})
 	}
 	var listed []surroundings.Object
 	gaps := map[surroundings.Kind]surroundings.Gap{}
@@ -73,6 +76,7 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 	if err != nil {
 		return nil, err
 	}
+	network.Unlisted = append(network.Unlisted, unlisted...)
 	for _, kind := range resourceKinds {
 		if gap, ok := gaps[kind]; ok && kind != surroundings.StrimziUser {
 			network.Unlisted = append(network.Unlisted, gap.Message)

@@ -42,12 +42,7 @@ func (c *Cluster) covers(namespace string) bool {
 
 // operatorsElsewhere returns the pods of Strimzi's Cluster Operator outside the audited namespaces.
 // If they cannot be listed, the operator is reported as unknown.
-func (c *Cluster) operatorsElsewhere(ctx context.Context) []surroundings.Object {
-	return c.podsElsewhere(ctx, strimzi.OperatorLabels)
-}
-
-// podsElsewhere returns the pods with the given labels outside the audited namespaces.
-func (c *Cluster) podsElsewhere(ctx context.Context, labels client.MatchingLabels) (all []surroundings.Object) {
+func (c *Cluster) operatorsElsewhere(ctx context.Context) (all []surroundings.Object) {
 	if len(c.names.Namespaces) == 0 {
 		return nil
 	}
@@ -57,7 +52,7 @@ func (c *Cluster) podsElsewhere(ctx context.Context, labels client.MatchingLabel
 			all = append(all, surroundings.Object{Root: c.moved.Restart(ctx, root, "")})
 		}
 		return err
-	}), labels)
+	}), client.MatchingLabels(strimzi.OperatorLabels))
 	return all
 }
 

@@ -14,13 +14,13 @@ import (
 
 // Running returns a request for the newest running pod of each workload.
 func (c *Cluster) Running(ctx context.Context) ([]pipeline.Request, error) {
-	return c.newestPods(ctx, func(*document.Node) string { return "" })
+	return c.newestPods(ctx, c.names.Namespaces, func(*document.Node) string { return "" })
 }
 
 // podGroups returns a request for each group of pods that the mesh treats alike. A workload has
 // several during a rollout, and for good if the rollout is stuck or its pods predate sidecar injection.
-func (c *Cluster) podGroups(ctx context.Context) ([]pipeline.Request, error) {
-	return c.newestPods(ctx, meshVariant)
+func (c *Cluster) podGroups(ctx context.Context, namespaces []string) ([]pipeline.Request, error) {
+	return c.newestPods(ctx, namespaces, meshVariant)
 }
 
 // ownLabels differ between the pods of one template.
@@ -44,9 +44,9 @@ func meshVariant(pod *document.Node) string {
 }
 
 // newestPods returns the newest pod of each workload and variant, with all of them as its replicas.
-func (c *Cluster) newestPods(ctx context.Context, variant func(pod *document.Node) string) ([]pipeline.Request, error) {
+func (c *Cluster) newestPods(ctx context.Context, namespaces []string, variant func(pod *document.Node) string) ([]pipeline.Request, error) {
 	groups := map[string]pipeline.Request{}
-	err := c.eachPod(ctx, func(raw []byte) error {
+	err := c.eachPodIn(ctx, namespaces, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		if err != nil || isTerminated(root) {
 			return err

@@ -3,6 +3,7 @@ package apiserver
 import (
 	"bytes"
 	"context"
+	"os"
 	"strings"
 	"testing"
 
@@ -13,6 +14,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/cli"
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 // markRunning does for the pods of a namespace what a kubelet would.
@@ -85,6 +87,15 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 		}
 	}
 
+	// The audit of a client's namespace reads the servers of others, and the audit of theirs leaves the client out.
+	elsewhere := newNamespace(t, nil, nil)
+	remote := webPod(elsewhere, "remote")
+	remote.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "ZOOKEEPER", Value: "zookeeper." + namespace + ":2181"}}
+	createForTest(t, remote)
+	markRunning(t, elsewhere)
+	asked(t, "audit", elsewhere, config, "Pod "+elsewhere+"/remote cannot connect to zookeeper."+namespace+":2181", 1)
+	asked(t, "audit", namespace, config, "0 errors", 0)
+
 	lost := webPod(namespace, "lost")
 	lost.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "KAFKA_BOOTSTRAP_SERVERS", Value: "kafka:9092"}}
 	createForTest(t, lost)
@@ -96,4 +107,23 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 	}})
 	asked(t, "can-connect missed zookeeper:2181", namespace, viewer, "peerauthentications", 2)
 	asked(t, "can-connect missed zookeeper:2182", namespace, viewer, "no: Service zookeeper has no port 2182", 1)
+}
+
+// --context NAME gives a command that reads files the state of that cluster.
+func TestContextNamesAKubeconfigContext(t *testing.T) {
+	config := adminConfig(t)
+	t.Setenv("KUBECONFIG", config)
+	name := kube.Cluster{Kubeconfig: config}.Contexts()[0]
+	manifest, err := os.ReadFile("../../examples/zookeeper.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for namespace, held := range map[string]bool{newNamespace(t, inMesh, nil): true, newNamespace(t, map[string]string{"istio-injection": "disabled"}, nil): false} {
+		var output bytes.Buffer
+		input := strings.NewReader(strings.ReplaceAll(string(manifest), "namespace: events", "namespace: "+namespace))
+		code := cli.Run(t.Context(), []string{"inject", "--context", name, "-"}, input, &output, &output)
+		if code != 0 || strings.Contains(output.String(), "holdApplicationUntilProxyStarts") != held {
+			t.Errorf("exit code %d; the application should be held: %t\n%s", code, held, &output)
+		}
+	}
 }
