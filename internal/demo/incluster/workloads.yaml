@@ -1,3 +1,17 @@
+# The only namespace in which the demo's controller may report on RoleBindings.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: sluice-demo-events}
+rules:
+  - {apiGroups: [events.k8s.io], resources: [events], verbs: [create]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: sluice-demo-events}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: sluice-demo-events}
+subjects:
+  - {kind: ServiceAccount, name: sluice-demo-rbac-sync, namespace: sluice-demo-system}
+---
 # One KRaft node without a volume. Its listeners are plaintext until the webhook patches the pod.
 apiVersion: v1
 kind: ServiceAccount
@@ -32,7 +46,7 @@ spec:
       labels: {app: kafka}
     spec:
       serviceAccountName: kafka
-      terminationGracePeriodSeconds: 5
+      terminationGracePeriodSeconds: 120
       containers:
         - name: kafka
           image: apache/kafka:4.3.1
