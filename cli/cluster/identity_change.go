@@ -134,7 +134,7 @@ func identityChange(a *app.App, preflight func(context.Context, *identitychange.
 // rotation passes it, and must not upgrade Kafka.
 func (f *identityFlags) carryOut(ctx context.Context, a *app.App, plan *identitychange.Plan) error {
 	refusal := plan.Templates.Refusal()
-	if f.restart.dryRun || refusal != nil && !canAsk(a) {
+	if f.restart.dryRun.Enabled() || refusal != nil && !canAsk(a) {
 		return refusal
 	}
 	if plan.Changes() && !f.yes {

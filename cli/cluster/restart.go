@@ -108,12 +108,15 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 	if o.printsJSON() {
 		return o.previewAsJSON(ctx, restarter, selection)
 	}
+	if err := o.showNamespaces(selection); err != nil {
+		return err
+	}
 	if err := o.showTemplates(ctx, &selection.Templates); err != nil {
 		return err
 	}
 	switch {
 	case selection.Empty():
-	case o.dryRun:
+	case o.dryRun.Enabled():
 		_, err = restarter.Preview(ctx, selection)
 	default:
 		if err = restarter.Run(ctx, selection); err == nil {
@@ -126,6 +129,20 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 	return o.conclude(selection)
 }
 
+// showNamespaces shows the reach of --all without -n. Unlike kubectl, that ignores the kubeconfig's namespace.
+func (o *restartOptions) showNamespaces(selection *restart.Selection) error {
+	if !o.all || len(o.connection.Names.Namespaces) > 0 || len(selection.Pods) == 0 {
+		return nil
+	}
+	var namespaces []string
+	for _, pod := range selection.Pods {
+		namespaces = append(namespaces, pod.Namespace)
+	}
+	slices.Sort(namespaces)
+	_, err := fmt.Fprintf(o.Stdout, "--all selects pods in these namespaces: %s (use -n to select fewer)\n", strings.Join(slices.Compact(namespaces), ", "))
+	return err
+}
+
 // showTemplates prints the templates that would roll out, and asks for consent where it can.
 func (o *restartOptions) showTemplates(ctx context.Context, templates *revision.Review) error {
 	for _, rollout := range templates.Rollouts {
@@ -133,7 +150,7 @@ func (o *restartOptions) showTemplates(ctx context.Context, templates *revision.
 			return err
 		}
 	}
-	if o.dryRun || templates.Refusal() == nil || !canAsk(o.App) {
+	if o.dryRun.Enabled() || templates.Refusal() == nil || !canAsk(o.App) {
 		return nil
 	}
 	if err := askConsent(ctx, o.App); err != nil {
@@ -237,7 +254,7 @@ func (o *restartOptions) conclude(selection *restart.Selection) error {
 		lines = append(lines, "Found no Kafka or ZooKeeper pod to restart.")
 	case selection.Empty():
 		lines = append(lines, "The plan lists no pod to restart in these StatefulSets. To restart them anyway, pass --all.")
-	case o.dryRun:
+	case o.dryRun.Enabled():
 		lines = append(lines, "This was a dry run: no pod was evicted.")
 	default:
 		lines = append(lines, o.OutputStyle().Good("ok:")+" the restart is complete.")

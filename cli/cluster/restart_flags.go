@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/restart"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/webhook"
@@ -22,7 +23,8 @@ import (
 
 // restartFlags holds the flags of the commands that restart pods.
 type restartFlags struct {
-	dryRun, applyTemplate   bool
+	dryRun                  kube.DryRun
+	applyTemplate           bool
 	output                  string
 	allowDowntime           restart.Downtime
 	timeout                 time.Duration
@@ -33,7 +35,7 @@ type restartFlags struct {
 func (f *restartFlags) add(command *cobra.Command) {
 	f.command = command
 	flags := command.Flags()
-	flags.BoolVar(&f.dryRun, "dry-run", false, "print the steps, and change nothing")
+	f.dryRun.AddTo(flags, "print the steps, and change nothing; each `MODE`, client or server, reads the cluster")
 	flags.VarPF(&f.allowDowntime, "allow-downtime", "",
 		"accept an outage that waiting cannot avoid, as with a single replica; --allow-downtime=TOPIC,... accepts it only for these topics").NoOptDefVal = "true"
 	flags.BoolVar(&f.applyTemplate, "apply-template", false, "accept that the new pods get a template that OnDelete or a partition held back")
@@ -48,7 +50,7 @@ func (f *restartFlags) validate() error {
 	switch {
 	case f.timeout <= 0:
 		return errors.New("--timeout must be positive, such as 15m")
-	case f.printsJSON() && !f.dryRun:
+	case f.printsJSON() && !f.dryRun.Enabled():
 		return errors.New("--output json describes a dry run; add --dry-run")
 	default:
 		return nil
