@@ -53,7 +53,7 @@ type App struct {
 
 // SettingsFlag adds --settings to command.
 func (a *App) SettingsFlag(command *cobra.Command) {
-	command.Flags().StringVar(&a.SettingsFile, "settings", "", "path to the settings `FILE`; if omitted, the default settings apply")
+	command.Flags().StringVar(&a.SettingsFile, "settings", "", "`FILE` with settings or chart values; if omitted, the default settings apply")
 	_ = command.MarkFlagFilename("settings", ManifestExtensions...)
 }
 
@@ -101,7 +101,7 @@ func (a *App) Settings() (settings.Settings, error) {
 	}
 	names := pipeline.Names()
 	names.Rules = a.RuleNames
-	read, err := settings.Load(a.SettingsFile, names)
+	read, err := loadSettings(a.SettingsFile, names)
 	if err != nil {
 		return settings.Settings{}, Exit(ExitUnusable, err)
 	}

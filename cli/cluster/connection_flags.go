@@ -29,7 +29,7 @@ type loadedState struct {
 // installationFlags adds the flags that locate the Sluice installation and its settings.
 func installationFlags(a *app.App, command *cobra.Command, l *ConnectionFlags) {
 	a.SettingsFlag(command)
-	command.Flags().Lookup("settings").Usage = "path to the settings `FILE` (default: the settings of the webhook in the cluster)"
+	command.Flags().Lookup("settings").Usage = "`FILE` with settings or chart values (default: the settings of the webhook in the cluster)"
 	flags := command.Flags()
 	flags.StringVar(&l.Names.MutatingConfiguration, "mutating-configuration", webhook.MutatingName, "`NAME` of Sluice's MutatingWebhookConfiguration")
 	flags.StringVar(&l.Names.ValidatingConfiguration, "validating-configuration", webhook.ValidatingName, "`NAME` of Sluice's ValidatingWebhookConfiguration")
