@@ -200,7 +200,7 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) error {
 	c.known.advise(c.App)
 	incomplete := run.outcome.Unusable && run.objects == 0 || slices.ContainsFunc(inputs, func(in *app.Input) bool { return in.Failed != nil })
 	// A write error takes precedence over findings.
-	if err := errors.Join(run.reporter.Flush(), c.save(run.reporter, incomplete)); err != nil {
+	if err := errors.Join(run.reporter.Flush(), saveReports(c.App, run.reporter.files, incomplete)); err != nil {
 		return err
 	}
 	return run.outcome.Exit()

@@ -3,45 +3,149 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"io"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
-// defaultHelpWidth is the width of help text when standard output is not a terminal.
-const defaultHelpWidth = 80
+const (
+	// defaultHelpWidth is the width of help text when standard output is not a terminal.
+	defaultHelpWidth = 80
+	// maxHelpLines is two screens of 40 lines. --help-all has no limit.
+	maxHelpLines = 80
+	// A shortened page has between this many examples.
+	minExamples, maxExamples = 3, 5
+)
 
-// printUsage prints the usage of a command in cobra's layout, but with flag descriptions wrapped
-// at width columns, or defaultHelpWidth if width is 0. It avoids a usage template, which would
-// disable the linker's removal of unused methods.
-func printUsage(command *cobra.Command, width int) error {
-	width = cmp.Or(width, defaultHelpWidth)
+// helpPage is the help of a command in cobra's layout. It avoids a usage template, which would disable
+// the linker's removal of unused methods.
+type helpPage struct {
+	command              *cobra.Command
+	width                int
+	paragraphs, examples []string
+	// brief gives the uncommon flags one line each.
+	brief bool
+}
+
+// helpText returns a command's help for a terminal width, which may be 0. Unless all is set, a long page
+// loses details until it fits two screens; it still names every flag.
+func helpText(command *cobra.Command, width int, all bool) string {
+	p := helpPage{command: command, width: cmp.Or(width, defaultHelpWidth), paragraphs: strings.Split(cmp.Or(command.Long, command.Short), "\n\n")}
+	if command.HasExample() {
+		p.examples = strings.Split(command.Example, "\n\n")
+	}
+	for {
+		if text := p.String(); all || strings.Count(text, "\n") <= maxHelpLines || !p.shorten() {
+			return text
+		}
+	}
+}
+
+// shorten drops the least important detail, and reports whether there was one.
+func (p *helpPage) shorten() bool {
+	last := len(p.paragraphs) - 1
+	if strings.HasPrefix(p.paragraphs[last], "Exit codes:") {
+		last--
+	}
+	switch {
+	case !p.brief:
+		p.brief, p.examples = true, p.examples[:min(len(p.examples), maxExamples)]
+	case last > 0:
+		p.paragraphs = slices.Delete(p.paragraphs, last, last+1)
+	case len(p.examples) > minExamples:
+		p.examples = p.examples[:len(p.examples)-1]
+	default:
+		return false
+	}
+	return true
+}
+
+func (p *helpPage) String() string {
+	command := p.command
 	var out strings.Builder
-	out.WriteString("Usage:\n")
-	if command.Runnable() {
+	fmt.Fprintf(&out, "%s\n\nUsage:\n", strings.Join(p.paragraphs, "\n\n"))
+	if command.Runnable() && command.Annotations[groupAnnotation] == "" {
 		fmt.Fprintf(&out, "  %s\n", command.UseLine())
 	}
 	if command.HasAvailableSubCommands() {
 		fmt.Fprintf(&out, "  %s [command]\n", command.CommandPath())
 	}
-	if command.HasExample() {
-		fmt.Fprintf(&out, "\nExamples:\n%s\n", command.Example)
+	if len(p.examples) > 0 {
+		fmt.Fprintf(&out, "\nExamples:\n%s\n", strings.Join(p.examples, "\n\n"))
 	}
 	if command.HasAvailableSubCommands() {
 		writeSubcommands(&out, command)
 	}
-	if command.HasAvailableLocalFlags() {
-		fmt.Fprintf(&out, "\nFlags:\n%s", command.LocalFlags().FlagUsagesWrapped(width))
-	}
+	p.writeFlags(&out)
 	if command.HasAvailableInheritedFlags() {
-		fmt.Fprintf(&out, "\nGlobal Flags:\n%s", command.InheritedFlags().FlagUsagesWrapped(width))
+		out.WriteString("\nGlobal Flags:\n")
+		command.InheritedFlags().VisitAll(func(flag *pflag.Flag) { out.WriteString(p.oneLine(flag)) })
 	}
-	if command.HasAvailableSubCommands() {
+	switch {
+	case command.HasAvailableSubCommands():
 		fmt.Fprintf(&out, "\nUse \"%s [command] --help\" for more information about a command.\n", command.CommandPath())
+	case p.brief:
+		fmt.Fprintf(&out, "\nUse \"%s --help-all\" for the full description.\n", command.CommandPath())
 	}
-	_, err := io.WriteString(command.OutOrStderr(), out.String())
-	return err
+	return out.String()
+}
+
+var flagInExample = regexp.MustCompile(`\s(--?[a-zA-Z][a-z-]*)`)
+
+// writeFlags lists the common flags first: those that select input and output, and those in the examples.
+// Both lists are under cobra's usual heading, with a line for each flag, because scripts look for that.
+func (p *helpPage) writeFlags(out *strings.Builder) {
+	used := []string{"-f", "-k", "-n", "-o"}
+	for _, match := range flagInExample.FindAllStringSubmatch(strings.Join(p.examples, "\n"), -1) {
+		used = append(used, match[1])
+	}
+	common, other := pflag.NewFlagSet("", pflag.ContinueOnError), pflag.NewFlagSet("", pflag.ContinueOnError)
+	p.command.LocalFlags().VisitAll(func(flag *pflag.Flag) {
+		switch {
+		case flag.Hidden:
+		case slices.Contains(used, "--"+flag.Name) || slices.Contains(used, "-"+flag.Shorthand):
+			common.AddFlag(flag)
+		default:
+			other.AddFlag(flag)
+		}
+	})
+	out.WriteString("\nFlags:\n" + common.FlagUsagesWrapped(p.width))
+	if common.HasFlags() && other.HasFlags() {
+		out.WriteString("\n Other flags:\n")
+	}
+	if !p.brief {
+		out.WriteString(other.FlagUsagesWrapped(p.width))
+		return
+	}
+	other.VisitAll(func(flag *pflag.Flag) { out.WriteString(p.oneLine(flag)) })
+}
+
+// oneLine returns a flag with as much of its description as fits.
+func (p *helpPage) oneLine(flag *pflag.Flag) string {
+	const nameWidth = 32
+	value, usage := pflag.UnquoteUsage(flag)
+	name := "      --" + flag.Name
+	if flag.Shorthand != "" {
+		name = "  -" + flag.Shorthand + ", --" + flag.Name
+	}
+	if flag.NoOptDefVal == "" {
+		name += " " + value
+	}
+	line := fmt.Sprintf("%-*s  %s", nameWidth, name, usage)
+	for start := len(line) - len(usage); len(line) > p.width && len(line) > start; {
+		// Ending at a clause reads better than ending at a word.
+		if end := strings.IndexAny(line[start:max(p.width, start)], ";:("); end > 0 {
+			line = line[:start+end]
+		} else if end := strings.LastIndexByte(line[:max(p.width-len("..."), 0)], ' '); end > start {
+			line = strings.TrimRight(line[:end], ",") + "..."
+		} else {
+			line = line[:start]
+		}
+	}
+	return strings.TrimRight(line, " ") + "\n"
 }
 
 // writeSubcommands lists the subcommands by group. The groups are nested under cobra's usual

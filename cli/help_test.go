@@ -2,11 +2,14 @@ package cli
 
 import (
 	"bytes"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
 // allCommands returns a command and all its available descendants.
@@ -32,6 +35,14 @@ func TestHelpIsCompleteAndFitsDefaultWidth(t *testing.T) {
 			if code := Run(t.Context(), arguments, nil, &stdout, &stderr); code != 0 || stderr.Len() > 0 {
 				t.Fatalf("exit code %d: %s", code, stderr.String())
 			}
+			if lines := strings.Count(stdout.String(), "\n"); lines > maxHelpLines {
+				t.Errorf("the help has %d lines", lines)
+			}
+			command.Flags().VisitAll(func(flag *pflag.Flag) {
+				if !flag.Hidden && !regexp.MustCompile(`(?m)^  (-., |    )--`+flag.Name+`\b`).MatchString(stdout.String()) {
+					t.Errorf("the help has no line for --%s", flag.Name)
+				}
+			})
 			for line := range strings.SplitSeq(stdout.String(), "\n") {
 				if width := utf8.RuneCountInString(line); width > defaultHelpWidth {
 					t.Errorf("line has %d columns: %s", width, line)
@@ -55,18 +66,48 @@ func TestFlagHelpUsesTerminalWidth(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var out bytes.Buffer
-		command.SetOut(&out)
-		if err := printUsage(command, width); err != nil {
-			t.Fatal(err)
-		}
-		_, flags, _ := strings.Cut(out.String(), "\nFlags:\n")
+		_, flags, _ := strings.Cut(helpText(command, width, true), "\nFlags:\n")
 		longest := 0
 		for line := range strings.SplitSeq(flags, "\n") {
 			longest = max(longest, len(line))
 		}
 		if longest > width || longest < width-20 {
 			t.Errorf("at width %d, the longest line has %d columns:\n%s", width, longest, flags)
+		}
+	}
+}
+
+func TestHelpAllOmitsNothing(t *testing.T) {
+	for _, command := range allCommands(Command()) {
+		var stdout bytes.Buffer
+		code := Run(t.Context(), strings.Fields(command.CommandPath() + " --help-all")[1:], nil, &stdout, &stdout)
+		if code != 0 || !strings.Contains(stdout.String(), command.Long) || !strings.Contains(stdout.String(), command.Example) {
+			t.Errorf("%s --help-all exited with %d and printed:\n%s", command.CommandPath(), code, &stdout)
+		}
+	}
+}
+
+func TestHelpFitsNarrowTerminals(t *testing.T) {
+	for _, command := range allCommands(Command()) {
+		for _, width := range []int{1, 3, 20, 34, 35, 40} {
+			if text := helpText(command, width, false); !strings.Contains(text, "Usage:") {
+				t.Errorf("%s at width %d:\n%s", command.CommandPath(), width, text)
+			}
+		}
+	}
+}
+
+func TestUnknownSubcommandsFail(t *testing.T) {
+	for _, command := range allCommands(Command()) {
+		if !command.HasSubCommands() {
+			continue
+		}
+		path := strings.Fields(command.CommandPath())[1:]
+		for _, arguments := range [][]string{append(slices.Clip(path), "tset"), append(slices.Clip(path), "tset", "--live"), slices.Concat([]string{"help"}, path, []string{"tset"})} {
+			var stdout, stderr bytes.Buffer
+			if code := Run(t.Context(), arguments, nil, &stdout, &stderr); code != 2 || stdout.Len() > 0 || !strings.Contains(stderr.String(), `unknown command "tset"`) {
+				t.Errorf("sluice %s exited with %d: %s%s", strings.Join(arguments, " "), code, &stdout, &stderr)
+			}
 		}
 	}
 }

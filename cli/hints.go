@@ -1,15 +1,14 @@
 package cli
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/sluice-dev/sluice/cli/app"
 )
@@ -18,15 +17,25 @@ import (
 func outputFileFlag(command *cobra.Command, file *string) {
 	flags := command.Flags()
 	flags.StringVar(file, "output-file", app.StandardInput, "`FILE` to create, which must not exist; - for standard output")
-	flags.StringVarP(file, "output", "o", app.StandardInput, "same as --output-file `FILE`; not an output format")
+	flags.VarP(outputFileValue{flags.Lookup("output-file").Value}, "output", "o", "same as --output-file `FILE`; also accepts yaml=FILE")
 	_ = command.MarkFlagFilename("output-file", app.ManifestExtensions...)
 	_ = command.MarkFlagFilename("output", app.ManifestExtensions...)
 }
 
-// printHints explains uses of -o and --context that follow kubectl's meaning of these flags
-// rather than Sluice's. Hints go to standard error and do not affect the exit code.
+// outputFileValue also takes the FORMAT=FILE of the other commands.
+type outputFileValue struct{ pflag.Value }
+
+func (o outputFileValue) Set(text string) error {
+	if file, ok := strings.CutPrefix(text, "yaml="); ok && file != "" {
+		text = file
+	}
+	return o.Value.Set(text)
+}
+
+// printHints explains uses of -o and --context that probably did not do what was meant.
+// Hints go to standard error and do not affect the exit code.
 func printHints(a *app.App, command *cobra.Command) {
-	for _, hint := range append(outputHints(command), contextHints(command, a.ContextFiles)...) {
+	for _, hint := range append(outputHints(command), contextHints(command)...) {
 		_, _ = fmt.Fprintf(a.Stderr, "%s %s\n", a.ErrorStyle().Doubt("hint:"), hint)
 	}
 }
@@ -45,25 +54,18 @@ func outputHints(command *cobra.Command) []string {
 		"Omit -o to print it, or use --output-file FILE", value, value, command.CommandPath())}
 }
 
-// contextHints returns a hint for each --context value that is probably a kubeconfig context:
+// contextHints returns a hint for each --context value that was probably meant as a kubeconfig context:
 // it names no file and has no manifest extension. Context names may contain dots and slashes.
-func contextHints(command *cobra.Command, values []string) (hints []string) {
-	if !command.Flags().Changed("context") {
+func contextHints(command *cobra.Command) (hints []string) {
+	flag := command.Flags().Lookup("context")
+	if flag == nil {
 		return nil
 	}
-	for _, value := range values {
-		if value == "" || value == app.StandardInput || slices.Contains(app.ManifestExtensions, strings.TrimPrefix(filepath.Ext(value), ".")) {
-			continue
+	for _, name := range flag.Value.(*contextFlag).names {
+		known := selectedCluster(command).Contexts()
+		if !slices.Contains(known, name) && !slices.Contains(app.ManifestExtensions, strings.TrimPrefix(filepath.Ext(name), ".")) {
+			hints = append(hints, fmt.Sprintf("--context %s is neither a file nor a kubeconfig context; the kubeconfig has %s", name, cmp.Or(strings.Join(known, ", "), "none")))
 		}
-		if _, err := os.Stat(value); !errors.Is(err, fs.ErrNotExist) {
-			continue
-		}
-		advice := "To select a kubeconfig context, use --kube-context " + value
-		if command.Flags().Lookup("kube-context") == nil {
-			advice = fmt.Sprintf("%s does not connect to a cluster. Run \"sluice context export --kube-context %s > cluster.yaml\", "+
-				"then pass --context-file cluster.yaml", command.CommandPath(), value)
-		}
-		hints = append(hints, "--context takes a file, not a kubeconfig context. "+advice)
 	}
 	return hints
 }

@@ -119,11 +119,8 @@ func (c *checkOptions) openReports(inputs []*app.Input) (*reports, error) {
 			all.writers = append(all.writers, wanted.open(c, c.Stdout, c.OutputStyle()))
 			continue
 		}
-		if read := sameFile(c.reads(inputs), wanted.file); read != "" {
-			return nil, fmt.Errorf("%s is an input of this run; write the %s report to another file", read, wanted.name)
-		}
-		if _, err := os.Stat(filepath.Dir(wanted.file)); err != nil {
-			return nil, wanted.failed(err)
+		if err := wanted.checkTarget(c.reads(inputs)); err != nil {
+			return nil, err
 		}
 		to := &reportFile{output: wanted}
 		all.files = append(all.files, to)
@@ -169,11 +166,7 @@ func (c *checkOptions) isReport(ctx context.Context, in *app.Input) bool {
 
 // reads returns the names of all files that the run reads.
 func (c *checkOptions) reads(inputs []*app.Input) []string {
-	names := []string{c.baselineFile, c.SettingsFile}
-	for _, in := range slices.Concat(c.Inputs(c.ContextFiles), inputs) {
-		names = append(append(names, in.Name), in.Sources()...)
-	}
-	return names
+	return append(filesRead(slices.Concat(c.Inputs(c.ContextFiles), inputs)), c.baselineFile, c.SettingsFile)
 }
 
 // sameFile returns the element of names that refers to the same regular file as name, or "".
@@ -210,13 +203,13 @@ func (r *reports) Flush() error {
 	return nil
 }
 
-// save writes the report files. After an incomplete run it keeps those that exist, because one may be
+// saveReports writes the report files. After an incomplete run it keeps those that exist, because one may be
 // the baseline.
-func (c *checkOptions) save(r *reports, incomplete bool) error {
+func saveReports(a *app.App, files []*reportFile, incomplete bool) error {
 	var failed []error
-	for _, to := range r.files {
+	for _, to := range files {
 		if old, err := os.Stat(to.file); incomplete && err == nil && old.Size() > 0 && old.Mode().IsRegular() && !isStandardStream(old) {
-			c.Warn(fmt.Errorf("%s was left unchanged, because an input could not be read", to.file))
+			a.Warn(fmt.Errorf("%s was left unchanged, because an input could not be read", to.file))
 		} else if err := to.write(); err != nil {
 			failed = append(failed, to.failed(err))
 		}

@@ -63,7 +63,6 @@ that the admission webhook runs in the cluster.`,
 			}
 		}
 	}
-	root.SetUsageFunc(func(command *cobra.Command) error { return printUsage(command, a.Stdout.Width()) })
-	addConventions(root)
+	addConventions(a, root)
 	return root
 }

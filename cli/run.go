@@ -24,6 +24,8 @@ func Run(ctx context.Context, arguments []string, stdin io.Reader, stdout, stder
 	root.SetIn(stdin)
 	root.SetOut(a.Stdout)
 	root.SetErr(a.Stderr)
+	root.InitDefaultCompletionCmd(arguments...)
+	eachCommand(root, rejectUnknownSubcommands)
 	command, err := root.ExecuteContextC(ctx)
 	code := finish(ctx, a, command, err)
 	printHints(a, command)

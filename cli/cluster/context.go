@@ -55,6 +55,7 @@ webhook in the cluster.`,
 			return err
 		}),
 	}
+	app.Choose(command, new(string), "output", "o", "output format: `yaml`", "yaml")
 	installationFlags(a, command, &l)
 	Flags(command, &l.Cluster)
 	return command

@@ -44,7 +44,6 @@ docs/identity.md for how they work together.`,
   # Protect the labels, filters and secrets that pods depend on
   sluice identity policy | kubectl apply -f -`,
 		Args: cobra.NoArgs,
-		RunE: func(command *cobra.Command, _ []string) error { return command.Help() },
 	}
 	command.AddCommand(identityEnable(a), identityDisable(a), identityRotate(a), identityFilter(a), identitySecret(a), identityPolicy(a), identityPlugin())
 	return command

@@ -10,8 +10,8 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// Flags adds --kubeconfig and --kube-context to command. The latter follows Helm's naming, because
-// --context already names files with cluster state.
+// Flags adds --kubeconfig and --kube-context to command. The latter follows Helm's naming, and unlike
+// --context it never names a file.
 func Flags(command *cobra.Command, cluster *webhook.Cluster) {
 	command.Flags().StringVar(&cluster.Context, "kube-context", "", "`NAME` of the kubeconfig context (default: the current context)")
 	kubeconfigFlag(command, cluster)

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/ops/install"
