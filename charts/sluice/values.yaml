@@ -1,6 +1,6 @@
 # Default values. docs/values.md is generated from these comments.
 
-# -- Overrides the name of all objects, which defaults to the release name, also in a [subchart](install.md#use-the-chart-as-a-subchart).
+# -- Overrides the name of all objects, which defaults to the release name, also in a [subchart](platforms.md#use-the-chart-as-a-subchart).
 fullnameOverride: ""
 # -- Labels to add to all objects.
 commonLabels: {}

@@ -43,7 +43,7 @@ func TestToHelmAndBack(t *testing.T) {
 	}
 }
 
-// Runs the commands in docs/upgrades.md verbatim.
+// Runs the commands in docs/platforms.md verbatim.
 func TestDocumentedHelmHandover(t *testing.T) {
 	for _, helm := range helms {
 		t.Run(helm, func(t *testing.T) {
@@ -58,14 +58,14 @@ func handOverAndBack(t *testing.T, comment string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile(root + "/docs/upgrades.md")
+	page, err := os.ReadFile(root + "/docs/platforms.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	command := func(comment string) string {
 		_, rest, ok := strings.Cut(string(page), "\n# "+comment+"\n")
 		if !ok {
-			t.Fatalf("docs/upgrades.md has no command %q", comment)
+			t.Fatalf("docs/platforms.md has no command %q", comment)
 		}
 		line, _, _ := strings.Cut(rest, "\n")
 		return line
