@@ -59,7 +59,8 @@ Exit codes:
     --cluster kafka/events
 
   # Grant a name that is delegated to your team's namespace
-  sluice acl grant produce shop.orders --as deploy/till --role-namespace shop`,
+  sluice acl grant produce shop.orders --as sa/till -n shop \
+    --cluster kafka/events --role-namespace shop`,
 		ValidArgsFunction:     g.completeQuestion,
 		DisableFlagsInUseLine: true,
 		RunE:                  app.Running(g.run),
@@ -152,7 +153,11 @@ func (g *grantOptions) loadAny(ctx context.Context) (*inventory.Set, error) {
 		err = state.addTemplates(ctx, g.workloads())
 	}
 	if err == nil {
-		g.pin(all.Inventory, g.connection.Cluster.Namespace())
+		preferred := g.connection.Cluster.Namespace()
+		g.pin(all.Inventory, preferred)
+		if client, err := find(all.Inventory, g.client); err == nil && g.client.IsWorkload() && g.client.Namespace == "" {
+			g.Warn(fmt.Errorf("%s is not in namespace %s, so this grants to %s", g.as, preferred, client.Object))
+		}
 		return all, g.choose(all)
 	}
 	_, unconfigured := g.connection.Cluster.Config()
@@ -183,6 +188,9 @@ func (g *grantOptions) grantee(all *inventory.Set) (string, error) {
 		}
 		if err := g.checkAccount(all); err != nil {
 			return "", fmt.Errorf("--as: %w", err)
+		}
+		if inv.HasNamespace(g.client.Namespace) && len(matching(g.client, inv.Accounts())) == 0 {
+			g.Warn(fmt.Errorf("found no workload with service account %s/%s; check its name and --namespace", g.client.Namespace, g.client.Name))
 		}
 		return "", nil
 	case !g.client.IsWorkload():

@@ -159,7 +159,7 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 		if err := source.CheckDelegated(p.target, p.Namespace, request.Needs); err != nil && source.Live && len(source.Unread) == 0 {
 			return nil, err
 		} else if err != nil {
-			doubts = append(doubts, fmt.Errorf("as far as the input shows, %w", err))
+			doubts = append(doubts, fmt.Errorf("the input does not show the delegation, without which %w", err))
 		}
 	}
 	trial := &Set{Inventory: all.Inventory, Objects: all.Objects}

@@ -142,6 +142,11 @@ func (r Ref) readings() []Ref {
 	}
 }
 
+// MayMean reports whether any reading of the argument selects an object.
+func (r Ref) MayMean(object verdict.Object) bool {
+	return slices.ContainsFunc(r.readings(), func(reading Ref) bool { return reading.Matches(object) })
+}
+
 // Select returns the workloads that an argument names: one, which may occur several times in all, or
 // those that use one service account. names returns a workload's own name, and then its other names and
 // its service account. preferred is the kubeconfig's namespace, or empty. The result is empty if nothing

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -185,20 +186,18 @@ func (s *state) resolve(names []string) (map[verdict.Object]bool, error) {
 
 // isCalled reports whether a name refers to the workload, or to the operator's resource behind it.
 func (p *part) isCalled(name string) bool {
-	qualifier, bare, qualified := strings.Cut(name, "/")
-	if !qualified {
-		bare = name
+	wanted, err := objectref.Parse(name, "")
+	if err != nil {
+		return false
 	}
-	kind := strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(qualifier), ".apps"), "s")
-	inNamespace := !qualified || qualifier == p.owner.Namespace
-	if bare == p.owner.Name {
-		return inNamespace || strings.EqualFold(kind, p.owner.Kind) || qualifier == "sts" && p.owner.Kind == "StatefulSet"
+	if wanted.Name == p.owner.Name {
+		return wanted.MayMean(p.owner)
 	}
 	if p.workload == nil || p.workload.MadeBy() == nil || p.roles == 0 {
 		return false
 	}
 	operator := p.workload.MadeBy()
-	return (inNamespace || strings.EqualFold(kind, operator.Resource)) && slices.ContainsFunc(operator.Labels, func(label string) bool {
-		return bare != "" && p.workload.Pod.At("metadata", "labels", label).Text() == bare
+	return wanted.MayMean(verdict.Object{Kind: operator.Resource, Namespace: p.owner.Namespace, Name: wanted.Name}) && slices.ContainsFunc(operator.Labels, func(label string) bool {
+		return p.workload.Pod.At("metadata", "labels", label).Text() == wanted.Name
 	})
 }
