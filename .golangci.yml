@@ -172,10 +172,15 @@ linters:
         internal-ops:
           files: ["${config-path}/internal/{model,network,meshid,acl,rules,ops}/**.go", "!$test"]
           deny:
+            - { pkg: github.com/sluice-dev/sluice/internal/demo, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/audit, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/cli, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/report, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/webhook, desc: a later layer }
+        internal-demo:
+          files: ["${config-path}/internal/demo/**.go", "!$test"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/cli, desc: a later layer }
         libraries:
           files: ["!$test"]
           deny:

@@ -219,7 +219,6 @@ func (g *grantOptions) grantee(all *inventory.Set) (string, error) {
 	return "", nil
 }
 
-//nolint:gocritic // the signature of slices.ContainsFunc
 func mayUseMesh(listener pods.ClientListener) bool {
 	return listener.By == pods.KnownByMesh || listener.By == pods.KnownUnseen
 }

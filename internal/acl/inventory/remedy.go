@@ -83,11 +83,12 @@ func (p *RolePlace) steps(needs []access.Requirement) string {
 	if p.Namespace != "" {
 		where = "namespace " + p.Namespace
 	}
-	text := "grant it with a Role in " + where + "\n" + indent(strings.Join(commands, "")) + "which applies\n" + indent(strings.Join(manifests, "---\n"))
+	var text strings.Builder
+	text.WriteString("grant it with a Role in " + where + "\n" + indent(strings.Join(commands, "")) + "which applies\n" + indent(strings.Join(manifests, "---\n")))
 	for _, doubt := range p.Doubts {
-		text += doubt.Error() + "\n"
+		text.WriteString(doubt.Error() + "\n")
 	}
-	return text
+	return text.String()
 }
 
 func indent(text string) string {

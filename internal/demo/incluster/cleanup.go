@@ -26,7 +26,7 @@ func (d *Demo) created(ctx context.Context) (objects []*object, err error) {
 	}
 	for _, name := range []string{Namespace, SystemNamespace} {
 		namespace := &object{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace"}}
-		if err := d.client.Get(ctx, client.ObjectKey{Name: name}, namespace); client.IgnoreNotFound(err) != nil {
+		if err := client.IgnoreNotFound(d.client.Get(ctx, client.ObjectKey{Name: name}, namespace)); err != nil {
 			return nil, fmt.Errorf("reading namespace %s: %w", name, err)
 		}
 		if isOwn(namespace) {
@@ -58,7 +58,7 @@ func (d *Demo) PlanCleanup(ctx context.Context) (*Plan, error) {
 func (d *Demo) remove(ctx context.Context, objects []*object) error {
 	for _, o := range objects {
 		// The UID spares an object that replaced the demo's while the user was deciding.
-		if err := d.client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())}); client.IgnoreNotFound(err) != nil && o.GetDeletionTimestamp() == nil {
+		if err := client.IgnoreNotFound(d.client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())})); err != nil && o.GetDeletionTimestamp() == nil {
 			return fmt.Errorf("deleting %s: %w", install.DisplayName(o), err)
 		}
 	}

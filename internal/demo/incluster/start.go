@@ -75,7 +75,7 @@ func (d *Demo) start(ctx context.Context, p *Plan) error {
 		}
 		for _, name := range []string{brokerPod, checkout, reports} {
 			var pod corev1.Pod
-			if err := d.client.Get(ctx, client.ObjectKey{Namespace: Namespace, Name: name}, &pod); client.IgnoreNotFound(err) != nil {
+			if err := client.IgnoreNotFound(d.client.Get(ctx, client.ObjectKey{Namespace: Namespace, Name: name}, &pod)); err != nil {
 				return err
 			}
 			if name == brokerPod && pod.Name != "" && pod.Labels[identity.Label(ports[0])] == "" {
