@@ -73,7 +73,8 @@ func TestSetMeansWhatItDoesInHelm(t *testing.T) {
 		{flags: "--set-json|replicas={", rejected: true},
 		{flags: "--set-file|podAnnotations.a=" + note + "-missing", rejected: true},
 	} {
-		flags := append([]string{"--namespace", "sluice-system", "--kube-version", kubernetes, "--set-json", `image.tag="v1"`}, strings.Split(test.flags, "|")...)
+		// Without these two values, sluice install would fill in its own version.
+		flags := append([]string{"--namespace", "sluice-system", "--kube-version", kubernetes, "--set-json", `image.tag="v1",settings.actions.denyUpTo="0.1"`}, strings.Split(test.flags, "|")...)
 		output, err := exec.Command(program, append([]string{"install", "--dry-run"}, flags...)...).Output()
 		got := parsed(t, toolSpecific.ReplaceAllString(string(output), ""))
 		delete(got, "Namespace sluice-system")
