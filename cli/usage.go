@@ -51,6 +51,9 @@ func addConventions(a *app.App, root *cobra.Command) {
 		addContextFlag(command)
 		addOutputToFile(a, command)
 		addNamespaceConventions(command)
+		if command.Flags().Lookup("dry-run") != nil {
+			app.Complete(command, "dry-run", "client", "server", "none")
+		}
 	})
 }
 

@@ -27,8 +27,9 @@ type installOptions struct {
 	values  []string
 	set     setFlags
 	dryRun  kube.DryRun
-	// wait is how long to wait for the webhook to answer, and timeout limits the whole command. Both may be 0.
-	wait, timeout time.Duration
+	timeout kube.Timeout
+	// wait is how long to wait for the webhook to answer, or 0.
+	wait time.Duration
 	// kubernetes is the Kubernetes version that a dry run renders for.
 	kubernetes string
 	cluster    webhook.Cluster
@@ -65,15 +66,14 @@ values. --dry-run=server uses them, and prints what an upgrade would change.`,
 		Args:              wait.takeArgument,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
-			i.wait = wait.limit(i.timeout)
+			i.wait = wait.limit(i.timeout.Duration)
 			return runInstall(ctx, a, &i)
 		}),
 	}
 	flags := command.Flags()
 	i.dryRun.AddTo(flags, "change nothing; `MODE` client prints the objects, and server the changes")
-	app.Complete(command, "dry-run", "client", "server", "none")
 	flags.VarPF(&wait, "wait", "", "wait until the webhook answers, for `DURATION` if given, or else for --timeout or 5m").NoOptDefVal = "true"
-	flags.DurationVar(&i.timeout, "timeout", 0, "give up after this `DURATION`, including --wait")
+	i.timeout.AddTo(flags, "give up after this `DURATION`, including --wait")
 	flags.StringVar(&i.kubernetes, "kube-version", "", "Kubernetes `VERSION` that --dry-run renders for (default 1.36)")
 	flags.StringVarP(&i.release.Namespace, "namespace", "n", "sluice-system", "`NAMESPACE` to install the webhook in")
 	flags.StringVar(&i.release.Name, "name", i.release.Name, "`NAME` of the installation and its objects")
@@ -113,7 +113,7 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 	u := &upgrade{app: a, release: i.release, cluster: i.cluster, installer: installer, flags: set, fromFile: len(i.values) > 0, dryRun: i.dryRun.Enabled()}
 	begin := time.Now()
 	var next charts.Installed
-	err = withTimeout(ctx, i.timeout, func(ctx context.Context) (err error) {
+	err = i.timeout.Run(ctx, func(ctx context.Context) (err error) {
 		if given, err = u.values(ctx, given); err == nil {
 			next, err = u.run(ctx, given)
 		}
@@ -123,8 +123,8 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 		return err
 	}
 	wait := i.wait
-	if i.timeout > 0 {
-		wait = min(wait, i.timeout-time.Since(begin))
+	if i.timeout.Duration > 0 {
+		wait = min(wait, i.timeout.Duration-time.Since(begin))
 	}
 	return u.await(ctx, next, given, wait)
 }

@@ -70,23 +70,6 @@ func (w *waitFlag) limit(timeout time.Duration) time.Duration {
 	return w.duration
 }
 
-// withTimeout runs the steps that change a cluster within --timeout, of which 0 means no limit.
-func withTimeout(ctx context.Context, timeout time.Duration, run func(context.Context) error) error {
-	if timeout < 0 {
-		return errors.New("--timeout must not be negative")
-	}
-	if timeout == 0 {
-		return run(ctx)
-	}
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	err := run(ctx)
-	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return fmt.Errorf("--timeout %s has passed; run the command again to finish: %w", timeout, err)
-	}
-	return err
-}
-
 // await waits until the webhook of the installation that was just applied answers.
 func (u *upgrade) await(ctx context.Context, next charts.Installed, given map[string]any, wait time.Duration) error {
 	subject := "the webhook"

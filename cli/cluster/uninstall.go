@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -19,7 +18,7 @@ const identityPage = "https://github.com/sluice-dev/sluice/blob/main/docs/identi
 func uninstallCommand(a *app.App) *cobra.Command {
 	var name string
 	var dryRun kube.DryRun
-	var timeout time.Duration
+	var timeout kube.Timeout
 	var cluster webhook.Cluster
 	command := &cobra.Command{
 		Use:   "uninstall",
@@ -51,12 +50,11 @@ docs/identity-migration.md.`,
 			if dryRun.Enabled() {
 				installer = installer.Trying()
 			}
-			return withTimeout(ctx, timeout, func(ctx context.Context) error { return uninstall(ctx, a, installer, name) })
+			return timeout.Run(ctx, func(ctx context.Context) error { return uninstall(ctx, a, installer, name) })
 		}),
 	}
 	dryRun.AddTo(command.Flags(), "print what would be removed; `MODE` client and server both ask the cluster")
-	app.Complete(command, "dry-run", "client", "server", "none")
-	command.Flags().DurationVar(&timeout, "timeout", 0, "give up after this `DURATION`")
+	timeout.AddTo(command.Flags(), "give up after this `DURATION`")
 	command.Flags().StringVar(&name, "name", "sluice", "`NAME` of the installation and its objects")
 	Flags(command, &cluster)
 	return command

@@ -51,7 +51,7 @@ Exit codes:
 		Args:                  cobra.NoArgs,
 		ValidArgsFunction:     cobra.NoFileCompletions,
 		DisableFlagsInUseLine: true,
-		RunE:                  app.Running(func(ctx context.Context, _ []string) error { return o.run(ctx) }),
+		RunE:                  o.limited(func(ctx context.Context, _ []string) error { return o.run(ctx) }),
 	}
 	o.changeFlags(command)
 	flags := command.Flags()

@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/report"
 )
@@ -21,9 +22,11 @@ import (
 // applyOptions holds the flags of the commands that change a Kafka cluster's ACLs.
 type applyOptions struct {
 	aclOptions
-	sync               aclsync.Options
-	dryRun, allowEmpty bool
-	output             string
+	sync       aclsync.Options
+	dryRun     kube.DryRun
+	timeout    kube.Timeout
+	allowEmpty bool
+	output     string
 }
 
 func aclApply(a *app.App) *cobra.Command {
@@ -57,7 +60,7 @@ Exit codes:
   sluice acl apply -f /dev/null --owner pipeline --prune --allow-empty --live`,
 		ValidArgsFunction:     app.CompleteManifests,
 		DisableFlagsInUseLine: true,
-		RunE:                  app.Running(o.applyFiles),
+		RunE:                  o.limited(o.applyFiles),
 	}
 	o.changeFlags(command)
 	o.partitionACLsFlag(command)
@@ -77,9 +80,17 @@ Exit codes:
 func (o *applyOptions) changeFlags(command *cobra.Command) {
 	o.clusterFlags(command)
 	o.bootstrapFlag(command)
-	command.Flags().BoolVar(&o.dryRun, "dry-run", false, "print the change without making it")
+	o.dryRun.AddTo(command.Flags(), "print the change without making it; each `MODE`, client or server, reads the brokers")
+	o.timeout.AddTo(command.Flags(), "give up after this `DURATION`")
 	command.Flags().BoolVar(&o.sync.AllowClosing, "allow-closing", false, "add a resource's first ACL even if that may lock out all other clients")
 	app.Choose(command, &o.output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
+}
+
+// limited returns a command's RunE, which ends when --timeout has passed.
+func (o *applyOptions) limited(run func(context.Context, []string) error) func(*cobra.Command, []string) error {
+	return app.Running(func(ctx context.Context, arguments []string) error {
+		return o.timeout.Run(ctx, func(ctx context.Context) error { return run(ctx, arguments) })
+	})
 }
 
 func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
@@ -144,7 +155,7 @@ func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 			return err
 		}
 	}
-	if !o.dryRun {
+	if !o.dryRun.Enabled() {
 		// The plan is the same, but a rejected ACL can change what needs consent.
 		plan = aclsync.Prepare(current, wanted.Bindings, o.sync, mayBeOpen)
 		if err := plan.Apply(ctx, s); err != nil {
@@ -257,7 +268,7 @@ func (o *applyOptions) summary(plan *aclsync.Plan) string {
 	if len(plan.Withheld) > 0 {
 		text += fmt.Sprintf(", %d withheld", len(plan.Withheld))
 	}
-	if o.dryRun {
+	if o.dryRun.Enabled() {
 		text += " (dry run)"
 	}
 	return text

@@ -162,3 +162,19 @@ func TestAnIsolatedBrokerIsReported(t *testing.T) {
 	runWith(t, "", "acl convert --bootstrap "+address, 0, "warning: "+address+" cannot reach the KRaft controllers")
 	runWith(t, "", "acl apply - --allow-empty --bootstrap "+address, 2, "error: "+address+" cannot reach the KRaft controllers")
 }
+
+func TestApplyTakesKubectlsDryRunAndTimeout(t *testing.T) {
+	broker := &store{}
+	apply := "acl apply - --cluster mq/main --bootstrap " + kafkatest.Start(t, broker.handle) + " "
+	for _, flag := range []string{"--dry-run", "--dry-run=true", "--dry-run=client", "--dry-run=server"} {
+		runWith(t, roleWith(readOld), apply+flag, 0, "1 ACL added, 0 removed (dry run)")
+	}
+	runWith(t, roleWith(readOld), apply+"--dry-run=sever", 2, "expected client, server or none")
+	runWith(t, roleWith(readOld), apply+"--timeout 1ns", 2, "--timeout 1ns has passed")
+	if broker.held() != "" {
+		t.Errorf("the broker holds %s", broker.held())
+	}
+	if runWith(t, roleWith(readOld), apply+"--dry-run=none --timeout 5m", 0, "1 ACL added"); broker.held() != "READ TOPIC old" {
+		t.Errorf("the broker holds %s", broker.held())
+	}
+}
