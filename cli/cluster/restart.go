@@ -61,7 +61,6 @@ that it would have to wait.`,
 
   # Carry out the plan, and with it a template that OnDelete held back
   sluice restart -n kafka --apply-template`,
-		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, workloads []string) error {
 			return stoppedExit(o.run(ctx, workloads))
 		}),
