@@ -27,6 +27,8 @@ type brokerFlags struct {
 	chosen    *live.Cluster
 	// roleNamespaces lists the Kafka namespaces of the Roles controller that --live found.
 	roleNamespaces []string
+	// notice is the warning about the access of --live that was printed last.
+	notice string
 }
 
 // addressList is the value of --bootstrap.

@@ -52,7 +52,10 @@ func (r *aclOptions) connectLive(ctx context.Context, s *brokerSession, security
 	if err != nil {
 		return err
 	}
-	r.Warn(errors.New(connection.Notice))
+	if connection.Notice != r.brokers.notice { // --wait connects repeatedly
+		r.brokers.notice = connection.Notice
+		r.Warn(errors.New(connection.Notice))
+	}
 	s.Client, s.name, s.actsAs = connection.Client, "Kafka cluster "+chosen.String(), connection.Principal
 	authorization := chosen.Authorization()
 	s.config.SuperUsers = append(s.config.SuperUsers, authorization.SuperUsers...)
