@@ -8,6 +8,8 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
+	"time"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -136,7 +138,8 @@ func workloads(in *istio, unfiltered []int) ([]*object, error) {
 			text = append(text, written+"---\n"...)
 		}
 	}
-	return decode(append(text, bytes.ReplaceAll(workloadsFile, []byte("TRUST_DOMAIN"), []byte(in.trustDomain))...), Namespace)
+	placeholders := strings.NewReplacer("TRUST_DOMAIN", in.trustDomain, "WAIVER_EXPIRES", time.Now().AddDate(0, 1, 0).Format(time.DateOnly))
+	return decode(append(text, placeholders.Replace(string(workloadsFile))...), Namespace)
 }
 
 // access returns a Role with the given rules, in YAML, and its binding to the account of the same name.

@@ -44,6 +44,12 @@ spec:
   template:
     metadata:
       labels: {app: kafka}
+      annotations:
+        # Another installation also checks this template, and may deny what it finds.
+        sluice.dev/waive: |
+          - rule: identity/unknowable-super-user
+            reason: the demo's own webhook adds mesh identity to the pod
+            expires: WAIVER_EXPIRES
     spec:
       serviceAccountName: kafka
       terminationGracePeriodSeconds: 120
