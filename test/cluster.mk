@@ -106,6 +106,10 @@ e2e-operations: cluster $(foreach revision,976e3f8 5e3bb6e,bin/releases/$(revisi
 	@$(cluster_command) load sluice:5e3bb6e $(call release_image,5e3bb6e)
 	$(e2e_test) -run TestRoutineOperations . -args -releases $(CURDIR)/bin/releases -proof $(e2e_report)
 
+.PHONY: e2e-demo
+e2e-demo: cluster ## Run sluice demo cluster and the tutorial's last step
+	$(e2e_test) -run 'TestDemoCluster|TestTutorial' . -args -demo
+
 .PHONY: e2e-roles
 e2e-roles: cluster ## Grant and revoke with Roles under load and through outages
 	$(e2e_test) -run 'TestRoles$$' . -args -roles -proof $(e2e_report)

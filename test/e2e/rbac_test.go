@@ -77,7 +77,7 @@ const rolesSection = rolesHeading + `
 ` + "`make e2e-roles`" + ` writes this section when [TestRoles](../test/e2e/rbac_test.go) passes. It ran with
 %s.
 
-The test ran the four commands of [the tutorial](../docs/tutorial.md), and then did the following in order. Throughout, one client
+The test ran [the tutorial](../docs/tutorial.md), and then did the following in order. Throughout, one client
 produced under its Role without an authorization error, and a client without one never wrote a record.
 
 | step | outcome |
@@ -122,22 +122,8 @@ kubectl wait -n %[1]s pod/admin --for condition=Ready --timeout 5m`
 // startRoles runs the tutorial, with more flags for sluice install.
 func startRoles(t *testing.T, flags ...string) *rolesExample {
 	t.Helper()
-	reserveExample(t, "--set", "rbacSync.enabled=true")
-	succeeds(t, "kubectl apply -f namespaces.yaml")
-	commands := strings.Split(strings.TrimSpace(documented(t, root+"/docs/tutorial.md", "allow-controller")), "\n")
-	if len(commands) > 4 || strings.Contains(strings.Join(commands, "\n"), "kubectl exec") {
-		t.Fatalf("the tutorial needs %q", commands)
-	}
-	repository, tag := image()
-	commands[0] += " --set settings.identity.assumeProxy=true --set image.repository=" + repository + " --set image.tag=" + tag
-	for _, each := range flags {
-		commands[0] += " '" + each + "'"
-	}
-	for _, command := range commands[:3] {
-		succeeds(t, command)
-	}
-	prints(t, commands[3], checkoutPrincipal)
-	succeeds(t, "kubectl rollout status -n kafka statefulset/kafka\n"+fmt.Sprintf(adminPod, "kafka"))
+	startTutorial(t, flags...)
+	succeeds(t, fmt.Sprintf(adminPod, "kafka"))
 
 	e := &rolesExample{run: t, example: &example{securedCluster: &securedCluster{
 		namespace: "kafka", pods: []string{"kafka-0", "kafka-1", "kafka-2"}, bootstrap: []string{"bootstrap.kafka:9092"},
