@@ -90,8 +90,10 @@ func (s *shell) replay(t *testing.T, block string) string {
 			steps = append(steps, match[0])
 			continue
 		}
+		// The test binary stands in for what make would build.
+		script := strings.Replace(match[1], "make demo", "sluice demo", 1)
 		// The subshell sets $? to the exit code of the previous command.
-		run := exec.CommandContext(t.Context(), "sh", "-c", fmt.Sprintf("(exit %d); %s", s.exitCode, match[1]))
+		run := exec.CommandContext(t.Context(), "sh", "-c", fmt.Sprintf("(exit %d); %s", s.exitCode, script))
 		run.Dir = s.workDir
 		run.Env = []string{"PATH=" + filepath.Join(s.dir, "bin") + ":" + os.Getenv("PATH"), "HOME=" + s.dir}
 		output, err := run.CombinedOutput()
