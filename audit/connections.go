@@ -87,6 +87,11 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 		return cmp.Or(cmp.Compare(a.Server.String(), b.Server.String()), links.Compare(a.Answer, b.Answer), cmp.Compare(a.From.String(), b.From.String()))
 	})
 	r.reportConnections()
+	r.reportUnoperated(c, network)
+}
+
+// reportUnoperated notes the Strimzi clusters whose operator's connection could not be traced.
+func (r *Report) reportUnoperated(c *Cluster, network *pipeline.Network) {
 	for _, resource := range network.Unoperated() {
 		if resource.Kind == surroundings.StrimziKafka.Name && c.covers(resource.Namespace) {
 			r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info,

@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"text/template"
+	"text/template" //nolint:depguard // this program is not shipped, so its size does not matter
 )
 
 // packageTemplates holds the manifests for package managers, each named after the file it renders.

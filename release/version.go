@@ -32,7 +32,7 @@ func (r *release) checkVersion() error {
 		return errors.New("the chart has no appVersion; run make generate")
 	}
 	given := semantic.FindStringSubmatch(r.about.Version)
-	if given == nil && !r.archives || given != nil && given[1] == string(source[1]) {
+	if given == nil && !r.archives || len(given) > 1 && given[1] == string(source[1]) {
 		return nil
 	}
 	return fmt.Errorf("cannot release %s from the source of %s; use that tag, or change internal/findings/versions.go and run make generate", r.about.Version, source[1])

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -109,12 +108,12 @@ func (o *demoOptions) run(ctx context.Context, a *app.App) error {
 	_, _ = fmt.Fprintln(a.Stdout)
 	ctx, cancel := context.WithTimeoutCause(ctx, o.timeout, fmt.Errorf("--timeout %s has passed", o.timeout))
 	defer cancel()
-	const cleanup = "To remove the demo, run: sluice demo cluster --cleanup"
+	const cleanup = "sluice demo cluster --cleanup"
 	if err := demo.Run(ctx, plan, a.Stdout); err != nil {
-		return app.Exit(app.ExitFindings, errors.Join(err, errors.New(cleanup)))
+		return app.Exit(app.ExitFindings, fmt.Errorf("%w\nto remove the demo, run: %s", err, cleanup))
 	}
 	if !o.cleanup {
-		_, err = fmt.Fprintf(a.Stdout, "\nThe broker is still running. Try:\n  sluice who-can write topic orders --live --cluster %s/kafka\n%s\n", incluster.Namespace, cleanup)
+		_, err = fmt.Fprintf(a.Stdout, "\nThe broker is still running. Try:\n  sluice who-can write topic orders --live --cluster %s/kafka\nTo remove the demo, run: %s\n", incluster.Namespace, cleanup)
 	}
 	return err
 }

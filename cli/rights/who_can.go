@@ -184,13 +184,14 @@ func (r *aclOptions) loadToList(ctx context.Context, request access.Request) (*i
 			needs = append(needs, access.Requirement{Operation: access.Describe, Pattern: need.Pattern})
 		}
 	}
-	return all, all.Settle(func(variant *inventory.Set) string {
+	err = all.Settle(func(variant *inventory.Set) string {
 		var holders strings.Builder
 		for _, need := range needs {
 			describeHolders(&holders, variant.Index(), need)
 		}
 		return holders.String()
 	})
+	return all, err
 }
 
 // describeHolders writes a text that is equal for equal answers.

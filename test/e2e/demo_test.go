@@ -26,8 +26,8 @@ func startTutorial(t *testing.T, flags ...string) {
 	t.Helper()
 	reserveExample(t, "--set", "rbacSync.enabled=true")
 	install := installExample + imageFlags()
-	for _, each := range flags {
-		install += " '" + each + "'"
+	if len(flags) > 0 {
+		install += " '" + strings.Join(flags, "' '") + "'"
 	}
 	succeeds(t, strings.Replace(documented(t, tutorial, "allow-controller"), "sluice install -f values.yaml", install, 1), "yes: "+checkoutPrincipal)
 }

@@ -96,7 +96,7 @@ func (p *RolePlace) subject(principal string, account access.RoleSubject) access
 	if account.Name != "" {
 		return account
 	}
-	if found := spiffeAccount.FindStringSubmatch(principal); found != nil && identity.IsAccount(found[1]+"/"+found[2]) && p.target.Account(found[1], found[2]) == principal {
+	if found := spiffeAccount.FindStringSubmatch(principal); len(found) > 2 && identity.IsAccount(found[1]+"/"+found[2]) && p.target.Account(found[1], found[2]) == principal {
 		return access.RoleSubject{Kind: "ServiceAccount", Namespace: found[1], Name: found[2]}
 	}
 	return access.RoleSubject{Kind: "User", Name: principal}

@@ -29,8 +29,8 @@ func Scope(typed, namespace string) Ref {
 func Complete(typed, namespace string, objects []verdict.Object) (words []string) {
 	scope := Scope(typed, namespace)
 	for _, object := range objects {
-		own, word := To(object), ""
-		wanted := scope
+		var word string
+		own, wanted := To(object), scope
 		if wanted.Kind == "" {
 			wanted.Kind = own.Kind
 		}
