@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/fileargs"
 	"github.com/sluice-dev/sluice/internal/files/kustomize"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -23,22 +24,8 @@ import (
 // KustomizeFlag adds -k to a command that takes manifests as arguments. Each kustomization becomes an
 // argument at the place where its flag was given. Call it after setting Args and RunE.
 func (a *App) KustomizeFlag(command *cobra.Command) {
-	var names []string
-	var places []int
-	a.kustomizeFlag(command, func(name string, flags *pflag.FlagSet) {
-		names, places = append(names, name), append(places, flags.NArg()+len(names))
-	})
-	with := func(next func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
-		return func(command *cobra.Command, arguments []string) error {
-			for i, name := range names {
-				arguments = slices.Insert(slices.Clone(arguments), min(places[i], len(arguments)), name)
-			}
-			return next(command, arguments)
-		}
-	}
-	if command.RunE = with(command.RunE); command.Args != nil {
-		command.Args = with(command.Args)
-	}
+	insert := fileargs.Inserter(command)
+	a.kustomizeFlag(command, func(name string, flags *pflag.FlagSet) { insert(name, flags.NArg()) })
 }
 
 // KustomizeFlagFor adds -k to a command that collects its manifests in files with -f.

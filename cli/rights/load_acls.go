@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/files/fileargs"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -51,28 +52,16 @@ func (r *aclOptions) aclsFlag(command *cobra.Command) {
 // fileFlags adds -f, and -k if kustomize is set, to a command whose arguments are files. Each value becomes
 // an argument at the place where its flag was given. Call it after setting RunE.
 func fileFlags(a *app.App, command *cobra.Command, kustomize bool) {
-	var names []string
-	var places []int
+	insert := fileargs.Inserter(command)
 	command.Flags().FuncP("filename", "f", "`FILE` to read, like a positional argument (repeatable)", func(name string) error {
-		place := command.Flags().NArg() + len(names)
+		place := command.Flags().NArg()
 		if a.Kustomizes() { // the order only matters to acl diff, which has at most one other input
 			place++
 		}
-		names, places = append(names, name), append(places, place)
+		insert(name, place)
 		return nil
 	})
 	_ = command.MarkFlagFilename("filename")
-	with := func(next func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
-		return func(command *cobra.Command, arguments []string) error {
-			for i, name := range names {
-				arguments = slices.Insert(slices.Clone(arguments), min(places[i], len(arguments)), name)
-			}
-			return next(command, arguments)
-		}
-	}
-	if command.RunE = with(command.RunE); command.Args != nil {
-		command.Args = with(command.Args)
-	}
 	if kustomize {
 		a.KustomizeFlag(command)
 	}
