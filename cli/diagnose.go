@@ -1,19 +1,30 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/diagnosis"
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/report"
+	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/surroundings"
 )
+
+// shownCauses is how many causes of a symptom the text report has without --all-causes.
+const shownCauses = 3
 
 func diagnoseCommand(a *app.App) *cobra.Command {
 	var output string
+	var allCauses bool
 	command := &cobra.Command{
 		Use:   "diagnose FILE|-...",
 		Short: "Find known problems in logs and suggest fixes",
@@ -22,8 +33,13 @@ servers, sidecars, ztunnel and clients, and explain how to fix them. Messages
 from Sluice's broker plugin and admission policies are recognized too.
 
 Each symptom is printed as soon as it first appears, and later occurrences are
-counted. Possible causes are listed most likely first, each with a command to
-confirm it.
+counted. The three most likely causes are listed, each with a command to confirm
+it. Their order depends on the rest of the line, such as the inner error and the
+form of the hostname.
+
+Lines about Sluice's own requests and the Roles controller's ACLs are ignored.
+Pass --settings if the controller's account or the trust domain is not the
+default.
 
 For a request denied by Kafka's authorizer, diagnose prints the command that
 allows it: "sluice acl grant" for a client with mesh identity, and otherwise
@@ -52,10 +68,12 @@ Exit codes:
   sluice diagnose -o json *.log | jq -r 'sort_by(-.count)[].rules[]'`,
 		Args: app.AtLeastOneFile,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			return diagnoseLogs(ctx, a, arguments, output)
+			return diagnoseLogs(ctx, a, arguments, output, allCauses)
 		}),
 	}
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
+	command.Flags().BoolVar(&allCauses, "all-causes", false, "list all possible causes of each symptom, as JSON always does")
+	a.SettingsFlag(command)
 	return command
 }
 
@@ -68,10 +86,23 @@ type diagnoser struct {
 	lines    int
 	// grants holds the sluice acl grant commands for each sign.
 	grants map[*diagnosis.Sign][]string
+	// shortened has the meanings that were printed with fewer causes. It is nil with --all-causes.
+	shortened map[*diagnosis.Meaning]*diagnosis.Meaning
+	// controller is the principal of the Roles controller.
+	controller string
 }
 
-func diagnoseLogs(ctx context.Context, a *app.App, arguments []string, output string) error {
-	d := &diagnoser{App: a, grants: map[*diagnosis.Sign][]string{}}
+func diagnoseLogs(ctx context.Context, a *app.App, arguments []string, output string, allCauses bool) error {
+	config, err := a.Settings()
+	if err != nil {
+		return err
+	}
+	controller := identity.ID{TrustDomain: cmp.Or(config.Identity.TrustDomain, surroundings.DefaultTrustDomain)}
+	controller.Namespace, controller.Account, _ = strings.Cut(cmp.Or(config.Roles.Controller, settings.DefaultController), "/")
+	d := &diagnoser{App: a, grants: map[*diagnosis.Sign][]string{}, controller: "User:" + controller.String()}
+	if !allCauses {
+		d.shortened = map[*diagnosis.Meaning]*diagnosis.Meaning{}
+	}
 	if output == "text" {
 		d.text = report.NewSymptoms(a.Stdout, a.OutputStyle())
 	}
@@ -115,19 +146,18 @@ func (d *diagnoser) readLog(ctx context.Context, name string) (problems []error,
 }
 
 func (d *diagnoser) addLine(log string, line diagnosis.Line) error {
+	if d.isOwn(line.Text) {
+		return nil
+	}
 	seen, acl := d.symptoms.Add(log, line)
 	if acl != "" {
-		// The Roles controller would never revoke an ACL from kafka-acls.sh.
-		missing, _ := access.ReadDenial(line.Text)
-		if grant, ok := kafkaroles.CommandFor(missing); ok {
-			acl, d.grants[line.Sign] = grant, append(d.grants[line.Sign], grant)
-		}
+		acl = d.remedy(line, acl)
 	}
 	if d.text == nil {
 		return nil
 	}
 	if seen != nil {
-		if err := d.text.Write(seen); err != nil {
+		if err := d.writeSymptom(seen); err != nil {
 			return err
 		}
 	}
@@ -135,6 +165,67 @@ func (d *diagnoser) addLine(log string, line diagnosis.Line) error {
 		return d.text.WriteACL(log, line.Number, acl)
 	}
 	return nil
+}
+
+// isOwn reports whether a broker logged a line because Sluice works as intended.
+func (d *diagnoser) isOwn(line string) bool {
+	switch {
+	case strings.Contains(line, "mechanism SLUICE-PROBE"):
+		// can-connect --probe offers this mechanism, so that the listener lists its own.
+		return true
+	case strings.Contains(line, kafka.ProbeName):
+		// A denial for a random name shows that allow.everyone.if.no.acl.found is false.
+		decision, err := access.ReadLogged(line)
+		return err == nil && !decision.Allowed && strings.Contains(decision.Name, kafka.ProbeName)
+	case strings.Contains(line, "permissionType=ALLOW"):
+		// A receipt grants nothing, and the ACL that it marks has its own line.
+		return strings.Contains(line, "patternType=LITERAL, principal=Sluice:") || strings.Contains(line, "patternType=PREFIXED, principal=Sluice:") ||
+			strings.Contains(line, "resourceType=CLUSTER, resourceName="+access.ClusterName+", patternType=LITERAL, principal="+d.controller+", host=*, operation=ALTER,")
+	default:
+		return false
+	}
+}
+
+// remedy returns the commands that allow a denied request, given that of kafka-acls.sh.
+func (d *diagnoser) remedy(line diagnosis.Line, acl string) string {
+	missing, _ := access.ReadDenial(line.Text)
+	// The Roles controller would never revoke an ACL from kafka-acls.sh.
+	grant, ok := kafkaroles.CommandFor(missing)
+	switch {
+	case !ok:
+	case missing.Principal == d.controller && missing.Resource == access.Cluster:
+		return "sluice acl allow-controller --live"
+	case strings.HasSuffix(missing.Principal, "/sa/default"):
+		// A grant would reach every pod in the namespace that names no account.
+		return "kubectl set serviceaccount deployment/CLIENT ACCOUNT   # then grant access to that account, not to default"
+	default:
+		acl, d.grants[line.Sign] = grant, append(d.grants[line.Sign], grant)
+	}
+	if !missing.Deny && missing.Operation == access.Describe && missing.Resource == access.Topic {
+		return acl + "\n    # Kafka checks Describe first. A producer also needs Write, and a consumer Read."
+	}
+	return acl
+}
+
+// writeSymptom prints a symptom with its most likely causes.
+func (d *diagnoser) writeSymptom(seen *diagnosis.Symptom) error {
+	full := seen.Sign.Meaning
+	if d.shortened == nil || len(full.Causes) <= shownCauses {
+		return d.text.Write(seen)
+	}
+	// The report recognizes a meaning that it has explained by its address.
+	short, explained := d.shortened[full]
+	if !explained {
+		short = &diagnosis.Meaning{Says: full.Says, Normal: full.Normal, Causes: full.Causes[:shownCauses]}
+		d.shortened[full] = short
+	}
+	sign, shown := *seen.Sign, *seen
+	sign.Meaning, shown.Sign = short, &sign
+	if err := d.text.Write(&shown); err != nil || explained {
+		return err
+	}
+	_, err := fmt.Fprintf(d.Stdout, "    Add --all-causes for %s.\n", report.Count(len(full.Causes)-shownCauses, "more cause"))
+	return err
 }
 
 func (d *diagnoser) finish() error {

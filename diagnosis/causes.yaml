@@ -33,31 +33,6 @@ other-tls:
   rules: [mesh/tls-inside-tls]
   look: kubectl get pods -o yaml | grep -iE -A1 'security.protocol'
   shows: SSL on one side and PLAINTEXT on the other
-no-sasl:
-  title: The listener requires SASL, and the client does not use it
-  look: kubectl get pods -A -o yaml | grep -iE -A1 'security.protocol'
-  shows: SASL_PLAINTEXT or SASL_SSL for the listener, and PLAINTEXT, SSL or nothing for the client
-  fix: Set the client's security.protocol to the listener's protocol, and give it sasl.mechanism and credentials.
-unwanted-sasl:
-  title: The client uses SASL, and the listener does not
-  look: kubectl get pods -A -o yaml | grep -iE -A1 'security.protocol'
-  shows: SASL_PLAINTEXT or SASL_SSL for the client, and PLAINTEXT or SSL for the listener on its port
-  fix: Connect to the port of a SASL listener, or set the client's security.protocol to the listener's protocol.
-other-mechanism:
-  title: The client's SASL mechanism is not enabled on the listener
-  look: kubectl get pods -A -o yaml | grep -iE -A1 'sasl.*mechanism'
-  shows: a sasl.mechanism that is missing from sasl.enabled.mechanisms; the default of both is GSSAPI
-  fix: Set the client's sasl.mechanism to one that the listener enables.
-untrusted:
-  title: One side does not trust the other's certificate
-  look: kubectl logs --tail=-1 POD | grep -E 'PKIX|certificate'
-  shows: PKIX path building failed, certificate_unknown or No subject alternative names
-  fix: Add the issuing CA to the truststore, and make sure that the certificate includes the hostname that clients connect to.
-proxy-certificate:
-  title: A TLS client outside the mesh received the certificate of the server's istio-proxy
-  look: kubectl get peerauthentications -A
-  shows: STRICT for the server, while the client's pod has no istio-proxy
-  fix: Add the client to the mesh. Changing its truststore does not help, because the proxy also requires a mesh certificate from the client.
 strimzi-ca:
   title: The Kafka nodes have certificates from a cluster CA that the operator no longer trusts
   look: kubectl get pods,secrets -l strimzi.io/kind=Kafka -o yaml | grep 'ca-cert-generation'

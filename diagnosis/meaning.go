@@ -48,6 +48,25 @@ type lineEntry struct {
 	Lines   []string `yaml:"lines"`
 	Meaning `yaml:",inline"`
 	Names   []string `yaml:"causes"`
+	// When ranks the causes by the rest of the line. The first clue that matches wins.
+	When []clueEntry `yaml:"when"`
+}
+
+// causeTable has the causes by name.
+type causeTable map[string]Cause
+
+func (t causeTable) named(names []string) (causes []Cause, err error) {
+	for _, name := range names {
+		cause, ok := t[name]
+		if !ok {
+			return nil, fmt.Errorf("unknown cause %s", name)
+		}
+		if err := cause.complete(); err != nil {
+			return nil, fmt.Errorf("cause %s: %w", name, err)
+		}
+		causes = append(causes, cause)
+	}
+	return causes, nil
 }
 
 // load decodes embedded files as one document, so that lists keep their order and a duplicate key
@@ -69,30 +88,42 @@ func load(into any, names ...string) error {
 
 // ambiguousSigns loads the signs that have several possible causes, in order of precedence.
 func ambiguousSigns() ([]*Sign, error) {
-	var causes map[string]Cause
-	if err := load(&causes, "sluice-causes.yaml", "ambient-causes.yaml", "causes.yaml"); err != nil {
+	var causes causeTable
+	if err := load(&causes, "sluice-causes.yaml", "ambient-causes.yaml", "client-causes.yaml", "causes.yaml"); err != nil {
 		return nil, err
 	}
 	var entries []lineEntry
-	if err := load(&entries, "sluice-lines.yaml", "ambient-lines.yaml", "lines.yaml"); err != nil {
+	if err := load(&entries, "sluice-lines.yaml", "ambient-lines.yaml", "lines.yaml", "client-lines.yaml", "server-lines.yaml"); err != nil {
 		return nil, err
 	}
 	var all []*Sign
 	for i := range entries {
-		entry := &entries[i]
-		for _, name := range entry.Names {
-			cause, ok := causes[name]
-			if !ok {
-				return nil, fmt.Errorf("unknown cause %s", name)
-			}
-			if err := cause.complete(); err != nil {
-				return nil, fmt.Errorf("cause %s: %w", name, err)
-			}
-			entry.Causes = append(entry.Causes, cause)
+		own, err := entries[i].signs(causes)
+		if err != nil {
+			return nil, err
 		}
-		for _, text := range entry.Lines {
-			all = append(all, newSign(text, &entry.Meaning))
+		all = append(all, own...)
+	}
+	return all, nil
+}
+
+func (e *lineEntry) signs(causes causeTable) (all []*Sign, err error) {
+	if e.Causes, err = causes.named(e.Names); err != nil {
+		return nil, err
+	}
+	clues := make([]clue, len(e.When))
+	for i := range e.When {
+		if clues[i], err = newClue(e, &e.When[i], causes); err != nil {
+			return nil, err
 		}
+	}
+	for _, text := range e.Lines {
+		sign := newSign(text, &e.Meaning)
+		sign.clues = clues
+		for i := range clues {
+			sign.variants = append(sign.variants, newSign(text, clues[i].meaning))
+		}
+		all = append(all, sign)
 	}
 	return all, nil
 }

@@ -24,15 +24,15 @@ func TestLinesMapToTheirLikeliestCause(t *testing.T) {
 		{flags + `- - rbac_access_denied_matched_policy[none]` + emptyFields, "none of them allows", "No policy allows"},
 		{flags + `- - rbac_access_denied_matched_policy[ns[a]-policy[b]-rule[0]]` + emptyFields, "denied the client", "HTTP fields"},
 		{"kafka: client has run out of available brokers to talk to", "could not reach any broker", "before istio-proxy"},
-		{"kafka: client has run out of available brokers to talk to: EOF", "then closed it", "sends plaintext"},
-		{"kafka:9092/bootstrap: Disconnected while requesting ApiVersion: might be caused by incorrect security.protocol configuration", "then closed it", "sends plaintext"},
-		{"kafka:9092/bootstrap: Disconnected: requesting ApiVersion: might be caused by broker version < 0.10", "then closed it", "sends plaintext"},
-		{"Bootstrap broker kafka:9092 (id: -1 rack: null) disconnected", "then closed it", "sends plaintext"},
-		{"Connection to node 0 terminated during authentication.", "TLS or SASL handshake", "mTLS to a server without a sidecar"},
+		{"kafka: client has run out of available brokers to talk to: EOF", "then closed it", "Only one side uses Istio mTLS"},
+		{"kafka:9092/bootstrap: Disconnected while requesting ApiVersion: might be caused by incorrect security.protocol configuration", "then closed it", "Only one side uses Istio mTLS"},
+		{"kafka:9092/bootstrap: Disconnected: requesting ApiVersion: might be caused by broker version < 0.10", "then closed it", "Only one side uses Istio mTLS"},
+		{"Bootstrap broker kafka:9092 (id: -1 rack: null) disconnected", "then closed it", "Only one side uses Istio mTLS"},
+		{"Connection to node 0 terminated during authentication.", "TLS or SASL handshake", "different TLS settings"},
 		{"[RaftManager id=1] Connection to node 0 (kafka-0.kafka/10.0.1.5:9093) could not be established. Node may not be available.", "a controller", "has not started"},
-		{"Cannot open channel to 2 at election address zk-1.zk/<unresolved>:3888", "could not be resolved", "have no DNS records until"},
+		{"Cannot open channel to 2 at election address zk-1.zk/<unresolved>:3888", "another server", "have no DNS records until"},
 		{"Session 0x0 for server zk/10.0.1.2:2181, unexpected error, closing socket connection java.io.IOException: Connection reset by peer", "before a session was established", "sends plaintext"},
-		{"Failed to resolve 'kafka-0.kafka-headless.a.svc.cluster.local:9092': Name or service not known", "does not", "external client"},
+		{"Failed to resolve 'kafka-0.kafka-headless.a.svc.cluster.local:9092': Name or service not known", "a broker advertises", "outside the cluster"},
 		{"Refused a connection from 127.0.0.1: no-header: it did not begin with the header that the proxy writes", "localhost", "port-forward"},
 		{"Refused a connection from 127.0.0.6: no-header: it did not begin with the header that the proxy writes", "without the PROXY header", "does not send the identity header"},
 		{"Refused a connection from 127.0.0.6 (which says that it speaks for 10.0.1.3:4000): wrong-secret: its header has another secret", "previous secret", "rotated out"},
@@ -45,16 +45,16 @@ func TestLinesMapToTheirLikeliestCause(t *testing.T) {
 		{"[RaftManager id=2] Disconnecting from node 0 due to socket connection setup timeout. The timeout value is 9120 ms.", "a controller", "has not started"},
 		{"Failed authentication with /10.0.1.3 (Unexpected Kafka request of type FIND_COORDINATOR during SASL handshake.)", "without authenticating", "requires SASL"},
 		{"broker closed the connection immediately after a request was issued, which often happens when SASL is required but not provided: is SASL missing?", "first request", "requires SASL"},
-		{"broker closed the connection immediately during api versions negotiation, which often happens when the broker requires TLS", "then closed it", "sends plaintext"},
+		{"broker closed the connection immediately during api versions negotiation, which often happens when the broker requires TLS", "then closed it", "AuthorizationPolicy"},
 		{"Unexpected handshake request with client mechanism PLAIN, enabled mechanisms are []", "does not use it", "the listener does not"},
 		{"[34] Illegal SASL State: the request is not valid given the current SASL state", "does not use it", "the listener does not"},
 		{"Client SASL mechanism 'PLAIN' not enabled in the server, enabled mechanisms are [SCRAM-SHA-512]", "does not offer", "not enabled"},
 		{"kafka server: The broker does not support the requested SASL mechanism", "does not offer", "not enabled"},
 		{"sasl_ssl://b-1.example.net:9096/1: SSL handshake failed: Disconnected: connecting to a PLAINTEXT broker listener?", "before any certificate", "registered services"},
 		{"dial tcp: lookup kafka.a.svc on 10.96.0.10:53: read udp 10.0.1.3:40112->10.96.0.10:53: i/o timeout", "DNS server", "DNS queries"},
-		{"Connection error: getaddrinfo ENOTFOUND kafka-0.kafka", "could not be resolved", "have no DNS records until"},
-		{"NotLeaderOrFollowerException: For requests intended only for the leader, this error indicates that the broker is not the current leader.", "not the partition's leader", "to one broker"},
-		{"[6] Not Leader For Partition: the client attempted to send messages to a replica that is not the leader for some partition", "not the partition's leader", "to one broker"},
+		{"Connection error: getaddrinfo ENOTFOUND kafka-0.kafka", "could not be resolved", "lacks its namespace"},
+		{"NotLeaderOrFollowerException: For requests intended only for the leader, this error indicates that the broker is not the current leader.", "not the partition's leader", "reaches another broker"},
+		{"[6] Not Leader For Partition: the client attempted to send messages to a replica that is not the leader for some partition", "not the partition's leader", "reaches another broker"},
 		{"TimeoutException: Expiring 12 record(s) for orders-1:120001 ms has passed since batch creation", "could not deliver", "a broker advertises"},
 		{"KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /brokers/ids", "ZooKeeper client", "has not started"},
 		{"write tcp 10.0.1.3:40112->10.0.1.2:9092: write: broken pipe", "already closed", "idle"},
@@ -121,8 +121,8 @@ func TestEveryAmbiguousCauseIsComplete(t *testing.T) {
 		}
 	}
 	for _, sign := range all {
-		if by, twice := listedIn[sign.Text]; twice {
-			t.Errorf("%s is also listed in %s", sign.Text, by)
+		if by, twice := listedIn[sign.Text]; twice && !slices.Contains(sign.Rules(), by) {
+			t.Errorf("%s is also listed in %s, which is not among its causes", sign.Text, by)
 		}
 		listedIn[sign.Text] = "another entry"
 		if sign.Says == "" || len(sign.Causes) == 0 {
@@ -131,12 +131,16 @@ func TestEveryAmbiguousCauseIsComplete(t *testing.T) {
 		if counted := In(sign.Text); !slices.ContainsFunc(counted, func(other *Sign) bool { return other.Text == sign.Text }) {
 			t.Errorf("%s is shadowed by %q", sign.Text, texts(counted))
 		}
-		for _, cause := range sign.Causes {
+		causes := slices.Clone(sign.Causes)
+		for _, variant := range sign.variants {
+			causes = append(causes, variant.Causes...)
+		}
+		for _, cause := range causes {
 			program, _, _ := strings.Cut(cause.Look, " ")
 			if program != "kubectl" && program != "sluice" || cause.Shows == "" || cause.Title == "" {
 				t.Errorf("%s: cause %q has no command to confirm it", sign.Text, cause.Title)
 			}
-			if (len(cause.Rules) == 0 || len(sign.Causes) == 1) && cause.Fix == "" {
+			if (len(cause.Rules) == 0 || len(causes) == 1) && cause.Fix == "" {
 				t.Errorf("%s: cause %q has no fix", sign.Text, cause.Title)
 			}
 		}

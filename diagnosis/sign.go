@@ -19,6 +19,9 @@ type Sign struct {
 	parts []string
 	// moreSpecific lists the signs whose matches always match this sign too.
 	moreSpecific []*Sign
+	// variants has the sign with the meaning of each of the clues.
+	clues    []clue
+	variants []*Sign
 }
 
 // anyText is the wildcard in a sign.
@@ -51,6 +54,13 @@ var signs = sync.OnceValue(func() (all struct{ ofRules, ambiguous []*Sign }) {
 		panic(err)
 	}
 	all.ofRules = signsOf(policies.Rules())
+	for _, sign := range all.ofRules {
+		// A rule knows only its own cause. An entry with the same text adds the others.
+		if i := slices.IndexFunc(all.ambiguous, func(other *Sign) bool { return other.Text == sign.Text }); i >= 0 {
+			sign.Meaning, sign.clues, sign.variants = all.ambiguous[i].Meaning, all.ambiguous[i].clues, all.ambiguous[i].variants
+			all.ambiguous = slices.Delete(all.ambiguous, i, i+1)
+		}
+	}
 	return all
 })
 
@@ -84,7 +94,7 @@ func signsOf(rules []policies.Rule) []*Sign {
 var index = sync.OnceValue(func() *signIndex { return newSignIndex(slices.Concat(signs().ofRules, signs().ambiguous)) })
 
 // In returns the most specific rule signs that match a line. If there are none, it returns the
-// first matching sign with several causes, or nil.
+// first matching sign with several causes, or nil. The causes are ranked by the rest of the line.
 func In(line string) []*Sign {
 	all := index()
 	matches := all.matches(line)
@@ -95,9 +105,13 @@ func In(line string) []*Sign {
 		}
 	}
 	if len(found) == 0 && len(matches) > 0 {
-		return []*Sign{all.signs[matches[0]]}
+		return []*Sign{all.signs[matches[0]].ranked(line)}
 	}
-	return slices.DeleteFunc(found, func(sign *Sign) bool {
+	found = slices.DeleteFunc(found, func(sign *Sign) bool {
 		return slices.ContainsFunc(sign.moreSpecific, func(more *Sign) bool { return more.In(line) })
 	})
+	for i, sign := range found {
+		found[i] = sign.ranked(line)
+	}
+	return found
 }

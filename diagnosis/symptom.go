@@ -60,9 +60,10 @@ func (s *Symptoms) Add(log string, line Line) (fresh *Symptom, acl string) {
 }
 
 // aclOf returns the command that adds the missing ACL, or removes the Deny ACL, for an authorizer
-// denial. It returns "" for other lines, for ACLs that were already suggested, and beyond the limit.
+// denial. It returns "" for other lines, for normal denials, for ACLs that were already suggested, and
+// beyond the limit.
 func (s *Symptoms) aclOf(seen *Symptom, line string) string {
-	if seen.MoreACLs || s.repeats(line) {
+	if seen.MoreACLs || seen.Sign.Normal != "" || s.repeats(line) {
 		return ""
 	}
 	b, ok := access.ReadDenial(line)
