@@ -68,8 +68,8 @@ e2e: build $(helm) ## Run all end-to-end tests, without and with Sluice
 	$(e2e_test) . -args -proof $(e2e_report)
 
 .PHONY: e2e-connections
-e2e-connections: ## Compare can-connect with real traffic; SCENARIOS=REGEXP selects some
-	$(e2e_test) -run TestCanConnectAgrees . -args -proof $(e2e_report) -scenarios '$(SCENARIOS)' -scenario-files $(CURDIR)/bin/scenarios
+e2e-connections: ## Compare can-connect with real traffic, and diagnose real clients' logs; needs kcat; SCENARIOS=REGEXP selects some
+	$(e2e_test) -run TestCanConnectAgrees . -args -proof $(e2e_report) -client-logs -scenarios '$(SCENARIOS)' -scenario-files $(CURDIR)/bin/scenarios
 
 # The halves without Sluice run only if the change touches these tests or their cluster. A failed
 # test is retried once, alone, in case the machine was busy.

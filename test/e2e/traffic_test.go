@@ -55,13 +55,22 @@ type topic struct {
 func TestCanConnectAgreesWithRealTraffic(t *testing.T) {
 	chosen, all := chooseScenarios(t)
 	bed := newTestbed(t, chosen)
-	results := map[string]string{}
+	if *clientLogs {
+		bed.installClients(t, chosen)
+	}
+	results, diagnosed := map[string]string{}, scores{}
 	for _, s := range chosen {
 		t.Run(s.name, func(t *testing.T) {
 			bed.enter(t, s)
 			seen := bed.confirm(t, s)
 			results[s.name] = bed.compare(t, s, seen)
+			if *clientLogs && s.want != reachesAll {
+				diagnosed.add(t, s, bed.captureLogs(t, s))
+			}
 		})
+	}
+	if *clientLogs {
+		diagnosed.check(t, all)
 	}
 	var unknown []string
 	for _, s := range chosen {

@@ -52,7 +52,9 @@ type testbed struct {
 	// applied are the Services and policies that are in the cluster now.
 	applied   objectSet
 	authority *x509.CertPool
-	marker    *marker
+	// authorityPEM is the same certificate, for the clients that run in pods.
+	authorityPEM string
+	marker       *marker
 }
 
 // An objectSet has objects by kind, namespace and name.
@@ -92,6 +94,7 @@ func newTestbed(t *testing.T, scenarios []scenario) *testbed {
 	b.createNamespaces(t)
 	haveSecret(t, kafkaNamespace)
 	authority, pair := selfSigned(t, kafkaDomain)
+	b.authorityPEM = authority
 	b.authority.AppendCertsFromPEM([]byte(authority))
 	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: kafkaNamespace, Name: "certificates"}, StringData: map[string]string{"pair.pem": pair}})
 
