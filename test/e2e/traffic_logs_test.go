@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -145,7 +146,7 @@ func (b *testbed) captureLogs(t *testing.T, s scenario) map[string]string {
 	for library, command := range loggingClients {
 		clients.Go(func() {
 			// The clients are expected to fail, and some retry forever.
-			log, err := run(t.Context(), pod.Namespace, pod.Name, "client", append(environment[:len(environment):len(environment)],
+			log, err := run(t.Context(), pod.Namespace, pod.Name, "client", append(slices.Clip(environment),
 				"sh", "-c", "timeout -s KILL 12 "+command+" 2>&1; true")...)
 			if err != nil {
 				t.Error(err)
