@@ -53,13 +53,6 @@ linters:
   settings:
     depguard:
       rules:
-        # The standard packages can call any method by name, so the linker keeps all methods and
-        # the binary grows by a sixth.
-        templates:
-          files: ["$all", "!${config-path}/test/**/*.go", "!$test"]
-          deny:
-            - { pkg: html/template, desc: use github.com/DataDog/datadog-agent/pkg/template/html }
-            - { pkg: text/template, desc: use github.com/DataDog/datadog-agent/pkg/template/text }
         # The layers of docs/architecture.md.
         leaves:
           files: ["${config-path}/access/*.go", "${config-path}/certs/*.go", "${config-path}/document/*.go", "${config-path}/verdict/*.go", "!$test"]
@@ -140,6 +133,16 @@ linters:
             - github.com/sluice-dev/sluice/verdict
             - github.com/sluice-dev/sluice/internal/files
             - github.com/sluice-dev/sluice/internal/findings
+          deny:
+            - { pkg: github.com/sluice-dev/sluice, desc: see the layers in docs/architecture.md }
+        internal-repository:
+          files: ["${config-path}/internal/repository/**.go", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/sluice-dev/sluice/document
+            - github.com/sluice-dev/sluice/internal/files
+            - github.com/sluice-dev/sluice/internal/findings
+            - github.com/sluice-dev/sluice/internal/repository
           deny:
             - { pkg: github.com/sluice-dev/sluice, desc: see the layers in docs/architecture.md }
         internal-model:

@@ -3,12 +3,11 @@ package audit
 import (
 	"cmp"
 	_ "embed"
+	"html/template"
 	"io"
 	"slices"
 	"strings"
 	"sync"
-
-	template "github.com/DataDog/datadog-agent/pkg/template/html"
 
 	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/verdict"
@@ -20,8 +19,7 @@ var page string
 //go:embed flow.html
 var flowSection string
 
-// pageTemplate is parsed on first use, since few runs need it. The template engine cannot call
-// methods, so they are registered as functions.
+// pageTemplate is parsed on first use, since few runs need it.
 var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 	return template.New("page").Funcs(template.FuncMap{
 		"count": (*Place).Count, "date": (*Report).Date, "first": GroupedMessage.First, "more": GroupedMessage.More,

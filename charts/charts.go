@@ -1,5 +1,5 @@
-// Package charts embeds the Helm chart and renders it without Helm. sluice install produces the
-// same objects as helm template.
+// Package charts embeds the Helm chart and renders it with Helm's engine, so sluice install produces
+// the same objects as helm template.
 package charts
 
 import (

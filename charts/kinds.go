@@ -1,9 +1,12 @@
 package charts
 
 import (
+	"cmp"
 	"io/fs"
 	"regexp"
 	"slices"
+
+	releaseutil "helm.sh/helm/v4/pkg/release/v1/util"
 )
 
 // Kind identifies a kind of Kubernetes object.
@@ -31,8 +34,8 @@ func Kinds() ([]Kind, error) {
 			}
 		}
 	}
-	slices.SortStableFunc(list, func(a, b Kind) int {
-		return document{kind: a.Name}.compare(document{kind: b.Name})
-	})
+	// Kinds that Helm does not list come last, by name.
+	place := func(kind Kind) uint { return uint(slices.Index(releaseutil.InstallOrder, kind.Name)) } //nolint:gosec // -1 becomes the highest
+	slices.SortStableFunc(list, func(a, b Kind) int { return cmp.Or(cmp.Compare(place(a), place(b)), cmp.Compare(a.Name, b.Name)) })
 	return list, nil
 }

@@ -1,21 +1,21 @@
 package charts
 
 import (
-	"bytes"
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"path"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
-	template "github.com/DataDog/datadog-agent/pkg/template/text"
+	"helm.sh/helm/v4/pkg/chart/common"
+	"helm.sh/helm/v4/pkg/chart/loader/archive"
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	"sigs.k8s.io/yaml"
+
+	"github.com/sluice-dev/sluice/internal/files/helm"
 )
 
 // Release describes the installation to render.
@@ -36,218 +36,73 @@ type Release struct {
 	OpenShift bool
 }
 
-// chart holds the fields of Chart.yaml that the templates use.
-type chart struct {
-	Name, Version, AppVersion string
-}
-
 // Render returns the chart's objects as YAML documents, in Helm's install order. values override
 // the chart's defaults as in Helm, and must match values.schema.json. Helm test hooks are omitted.
 func Render(release Release, values ...map[string]any) ([]byte, error) {
-	templates, data, err := load(release, values)
+	c, err := load()
 	if err != nil {
 		return nil, err
 	}
-	var documents []document
-	for _, name := range names(templates) {
-		if path.Base(name)[0] == '_' || path.Dir(name) != "templates" {
-			continue
-		}
-		var text strings.Builder
-		err := templates.ExecuteTemplate(&text, name, data)
-		if failure := templateError(""); errors.As(err, &failure) {
-			return nil, fmt.Errorf("invalid chart values: %w", failure)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("rendering the chart: %w", err)
-		}
-		for each := range strings.SplitSeq(text.String(), "\n---\n") {
-			if blank(each) {
-				continue
-			}
-			var head struct{ Kind string }
-			if err := yaml.Unmarshal([]byte(each), &head); err != nil {
-				return nil, fmt.Errorf("rendering chart template %s: %w", name, err)
-			}
-			documents = append(documents, document{head.Kind, fmt.Sprintf("---\n# Source: sluice/%s\n%s\n", name, strings.TrimSpace(each))})
-		}
-	}
-	slices.SortStableFunc(documents, document.compare)
-	var out bytes.Buffer
-	for _, each := range documents {
-		out.WriteString(each.text)
-	}
-	return out.Bytes(), nil
+	manifests, err := release.render(c, nil, values)
+	return helm.Join(manifests), err
 }
 
-// load returns the chart's templates and the data to render them with.
-func load(release Release, values []map[string]any) (*template.Template, map[string]any, error) {
-	files := Sluice()
-	merged, err := merge(files, values)
+// render renders a chart that load returned. fields are added to .Release.
+func (r Release) render(c *chart.Chart, fields map[string]any, values []map[string]any) ([]helm.Manifest, error) {
+	merged, err := merge(Sluice(), values)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	var about chart
-	if err := read(files, "Chart.yaml", &about); err != nil {
-		return nil, nil, err
-	}
-	if release.Program != "" {
-		about.AppVersion = release.Program
-	}
+	c.Values = nil // merged has the defaults, apart from those that a null has removed
+	c.Metadata.AppVersion = cmp.Or(r.Program, c.Metadata.AppVersion)
 	if image := mappingOf(merged["image"]); image != nil && empty(image["tag"]) {
-		image["tag"] = cmp.Or(release.Build, about.AppVersion)
+		image["tag"] = cmp.Or(r.Build, c.Metadata.AppVersion)
 	}
-	// A map, as in Helm, so that templates can read keys that only one of the two sets.
-	info := map[string]any{"Name": release.Name, "Namespace": release.Namespace, "Service": release.Service, "Build": release.Build}
-	templates, err := parse(files, release)
-	return templates, map[string]any{"Release": info, "Chart": about, "Values": merged}, err
-}
-
-// document is one rendered object.
-type document struct{ kind, text string }
-
-// order is Helm's install order, with dependencies first. Unlisted kinds come last. That includes
-// the webhook configurations, so nothing is sent to the webhook before it exists.
-var order = []string{
-	"NetworkPolicy", "PodDisruptionBudget", "ServiceAccount", "ConfigMap", "ClusterRole", "ClusterRoleBinding",
-	"Role", "RoleBinding", "Service", "Deployment",
-}
-
-// compare orders documents by kind. Unlisted kinds are sorted by name.
-func (d document) compare(other document) int {
-	place := func(kind string) int {
-		if i := slices.Index(order, kind); i >= 0 {
-			return i
-		}
-		return len(order)
-	}
-	if c := cmp.Compare(place(d.kind), place(other.kind)); c != 0 || place(d.kind) < len(order) {
-		return c
-	}
-	return cmp.Compare(d.kind, other.kind)
-}
-
-// blank reports whether a document contains only comments.
-func blank(document string) bool {
-	for line := range strings.Lines(document) {
-		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
-			return false
+	// sluice install looks at the cluster itself, so the templates must not take this for a first installation.
+	context := helm.Release{Name: r.Name, Namespace: r.Namespace, Fields: map[string]any{"Service": r.Service, "Build": r.Build, "IsInstall": false}}
+	mergeInto(context.Fields, fields)
+	for kind := range Optional {
+		if !slices.Contains(r.Lacked, kind) {
+			context.APIVersions = append(context.APIVersions, kind.APIVersion+"/"+kind.Name)
 		}
 	}
-	return true
-}
-
-func names(templates *template.Template) []string {
-	var list []string
-	for _, each := range templates.Templates() {
-		if strings.HasPrefix(each.Name(), "templates/") {
-			list = append(list, each.Name())
-		}
+	if r.OpenShift {
+		context.APIVersions = append(context.APIVersions, "security.openshift.io/v1")
 	}
-	slices.Sort(list)
-	return list
+	manifests, err := helm.Render(c, context, merged)
+	if err == nil {
+		return manifests, nil
+	}
+	if failure := templateFailure.FindStringSubmatch(err.Error()); failure != nil {
+		return nil, fmt.Errorf("invalid chart values: %s", failure[1])
+	}
+	return nil, fmt.Errorf("rendering the chart: %w", err)
 }
 
-// methods rewrites Helm's method calls to functions, because this template engine cannot call
-// methods.
-var methods = strings.NewReplacer(".Files.Get ", "chartFile ", ".Capabilities.APIVersions.Has ", "served ")
+// templateFailure matches the error of a template's fail function.
+var templateFailure = regexp.MustCompile(`(?s)^execution error at \([^)]*\): (.*)`)
 
-// parse parses the templates. They may only use the Helm functions defined here.
-func parse(files fs.FS, release Release) (*template.Template, error) {
-	root, known := template.New("").Option("missingkey=zero"), map[string]map[string]any{}
-	root.Funcs(template.FuncMap{
-		"chartFile": func(name string) (string, error) {
-			text, err := fs.ReadFile(files, name)
-			return string(text), err
-		},
-		"served": func(name string) bool {
-			if strings.HasPrefix(name, "security.openshift.io/") {
-				return release.OpenShift
-			}
-			return !slices.ContainsFunc(release.Lacked, func(kind Kind) bool { return kind.APIVersion+"/"+kind.Name == name })
-		},
-		// As in helm template, there is no cluster to look at.
-		"lookup": func(_, _, _, _ string) map[string]any { return nil },
-		"include": func(name string, data any) (string, error) {
-			var text strings.Builder
-			err := root.ExecuteTemplate(&text, name, data)
-			return text.String(), err
-		},
-		"toYaml": func(value any) (string, error) {
-			text, err := yaml.Marshal(value)
-			return strings.TrimSuffix(string(text), "\n"), err
-		},
-		"fromYaml": func(text string) (map[string]any, error) {
-			if value, read := known[text]; read { // several templates read the same file
-				return value, nil
-			}
-			var value map[string]any
-			err := yaml.Unmarshal([]byte(text), &value)
-			known[text] = value
-			return value, err
-		},
-		"quote":  func(value any) string { return strconv.Quote(fmt.Sprint(value)) },
-		"indent": indent,
-		"nindent": func(spaces int, text string) string {
-			return "\n" + indent(spaces, text)
-		},
-		"sha256sum": func(text string) string {
-			sum := sha256.Sum256([]byte(text))
-			return hex.EncodeToString(sum[:])
-		},
-		"omit": func(mapping map[string]any, keys ...string) map[string]any {
-			rest := cloneMaps(mapping)
-			for _, key := range keys {
-				delete(rest, key)
-			}
-			return rest
-		},
-		"set": func(mapping map[string]any, key string, value any) map[string]any {
-			mapping[key] = value
-			return mapping
-		},
-		"base":       path.Base,
-		"dict":       func() map[string]any { return map[string]any{} },
-		"list":       func(values ...any) []any { return values },
-		"replace":    func(old, with, text string) string { return strings.ReplaceAll(text, old, with) },
-		"splitList":  func(separator, text string) []string { return strings.Split(text, separator) },
-		"trimPrefix": func(prefix, text string) string { return strings.TrimPrefix(text, prefix) },
-		"trimSuffix": func(suffix, text string) string { return strings.TrimSuffix(text, suffix) },
-		"contains":   func(part, text string) bool { return strings.Contains(text, part) },
-		"fail":       func(message string) (string, error) { return "", templateError(message) },
-		"toJson": func(value any) (string, error) {
-			text, err := json.Marshal(value)
-			return string(text), err
-		},
-		"int": func(value any) (int, error) { return strconv.Atoi(fmt.Sprint(value)) },
+// load returns the chart without its notes, which check a cluster that only Helm can look up.
+func load() (*chart.Chart, error) {
+	var all []*archive.BufferedFile
+	err := fs.WalkDir(Sluice(), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() || name == "templates/NOTES.txt" {
+			return err
+		}
+		data, err := fs.ReadFile(Sluice(), name)
+		all = append(all, &archive.BufferedFile{Name: name, Data: data})
+		return err
 	})
-	found, err := fs.Glob(files, "templates/*")
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range found {
-		if slices.Contains([]string{"tests", "NOTES.txt", "_live.tpl", "_reused.tpl"}, path.Base(name)) {
-			continue // only Helm uses these
-		}
-		text, err := fs.ReadFile(files, name)
-		if err != nil {
-			return nil, err
-		}
-		if _, err := root.New(name).Parse(methods.Replace(string(text))); err != nil {
-			return nil, fmt.Errorf("parsing the chart: %w", err)
-		}
-	}
-	return root, nil
+	return loader.LoadFiles(all)
 }
 
-// templateError is the error from a template's fail function.
-type templateError string
-
-func (r templateError) Error() string { return string(r) }
-
-func indent(spaces int, text string) string {
-	margin := strings.Repeat(" ", spaces)
-	return margin + strings.ReplaceAll(text, "\n", "\n"+margin)
+// replaceTemplates leaves a chart with its named templates and one other.
+func replaceTemplates(c *chart.Chart, text string) {
+	c.Templates = slices.DeleteFunc(c.Templates, func(file *common.File) bool { return !strings.HasPrefix(path.Base(file.Name), "_") })
+	c.Templates = append(c.Templates, &common.File{Name: "templates/only.yaml", Data: []byte(text)})
 }
 
 // read parses a YAML file of the chart.

@@ -17,7 +17,7 @@ const storedTemplate = `---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Stored }}
+  name: {{ .Release.Stored }}
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
@@ -26,7 +26,7 @@ data:
   build: {{ .Release.Build | quote }}
   tag: {{ .Values.image.tag | quote }}
   values.yaml: |
-    {{- toYaml .Given | nindent 4 }}
+    {{- .Release.Given | nindent 4 }}
   settings.yaml: |
     {{- include "sluice.configuredSettings" . | nindent 4 }}
 `
@@ -36,20 +36,21 @@ func StoredName(release Release) string { return release.Name + "-values" }
 
 // Store returns the values ConfigMap as a YAML document.
 func Store(release Release, given map[string]any) ([]byte, error) {
-	templates, data, err := load(release, []map[string]any{given})
+	c, err := load()
 	if err != nil {
 		return nil, err
 	}
-	stored, err := templates.New("stored").Parse(storedTemplate)
+	replaceTemplates(c, storedTemplate)
+	text, err := yaml.Marshal(given)
 	if err != nil {
 		return nil, err
 	}
-	data["Stored"], data["Given"] = StoredName(release), given
-	var text strings.Builder
-	if err := stored.Execute(&text, data); err != nil {
+	fields := map[string]any{"Stored": StoredName(release), "Given": strings.TrimSuffix(string(text), "\n")}
+	manifests, err := release.render(c, fields, []map[string]any{given})
+	if err != nil {
 		return nil, err
 	}
-	return []byte(text.String()), nil
+	return []byte("---\n" + strings.TrimSpace(manifests[0].Text) + "\n"), nil
 }
 
 // Stored is the content of the values ConfigMap.

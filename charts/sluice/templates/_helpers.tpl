@@ -1,6 +1,6 @@
-{{- /* Every template starts with this. Only Helm has .Template, and only its values need repair. */ -}}
+{{- /* Every template starts with this. It repairs the values of helm upgrade --reuse-values. */ -}}
 {{- define "sluice.values" -}}
-{{- if .Template }}{{ include "sluice.reused.repair" . }}{{ end }}
+{{- include "sluice.reused.repair" . }}
 {{- end }}
 
 {{- /* The same in a subchart: another name would replace the objects of existing installations. */ -}}
