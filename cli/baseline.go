@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/input"
@@ -13,7 +14,12 @@ import (
 // baseline is one pass over the report of an earlier run. Its Pass is nil if there is no report.
 type baseline struct {
 	file string
+	text []byte
 	*known.Pass
+	// asWritten holds the known findings of the manifests before they are rendered.
+	asWritten map[sourceLine][]verdict.Finding
+	// unverified is the highest count of an earlier pass.
+	unverified int
 }
 
 // readBaseline reads a JSON report written by check. An empty name yields an empty baseline.
@@ -29,20 +35,35 @@ func readBaseline(name string) (*baseline, error) {
 	if err != nil {
 		return nil, fmt.Errorf("baseline %s is not a report from `sluice check -o json`: %w", name, err)
 	}
-	return &baseline{name, earlier.NewPass()}, nil
+	return &baseline{file: name, text: input.Text(data), Pass: earlier.NewPass()}, nil
 }
 
-// restart begins another pass over the same files.
-func (b *baseline) restart() {
-	if b.Pass != nil {
-		b.Pass = b.NewPass()
+// restart begins a pass over the files of an environment.
+func (b *baseline) restart(environment string) {
+	if b.Pass == nil {
+		return
+	}
+	if earlier, err := known.ParseFor(b.text, environment); err == nil { // readBaseline has reported an error
+		b.unverified, b.Pass, b.asWritten = max(b.unverified, b.Unverified), earlier.NewPass(), nil
 	}
 }
 
-// suppress replaces the findings that are in the baseline with skips.
-func (b *baseline) suppress(file report.File) {
+// wasWritten reports whether a finding is known from the manifest that its object is rendered from.
+func (b *baseline) wasWritten(finding *verdict.Finding) bool {
+	key := sourceLineOf(finding)
+	at := slices.IndexFunc(b.asWritten[key], func(old verdict.Finding) bool {
+		return old.Severity.AtLeast(finding.Severity) && (old.Action == verdict.ActionDeny || finding.Action != verdict.ActionDeny)
+	})
+	if at >= 0 {
+		b.asWritten[key] = slices.Delete(b.asWritten[key], at, at+1)
+	}
+	return at >= 0
+}
+
+// suppress replaces the findings that are in the baseline with skips, and returns them.
+func (b *baseline) suppress(file report.File) (suppressed []verdict.Finding) {
 	if b.Pass == nil {
-		return
+		return nil
 	}
 	var all []*verdict.Finding
 	for i := range file.Objects {
@@ -56,11 +77,12 @@ func (b *baseline) suppress(file report.File) {
 		fresh := result.Findings[:0]
 		for _, finding := range result.Findings {
 			match := matches[0]
-			if matches = matches[1:]; !match.Known {
+			if matches = matches[1:]; !b.wasWritten(&finding) && !match.Known {
 				finding.Message += match.Note()
 				fresh = append(fresh, finding)
 				continue
 			}
+			suppressed = append(suppressed, finding)
 			result.Skips = append(result.Skips, verdict.Skip{
 				Reason: verdict.RuleKnown, Message: fmt.Sprintf("%s is in the baseline %s: %s", finding.Rule, b.file, finding.Message),
 				Location: finding.Location, Object: finding.Object,
@@ -68,12 +90,13 @@ func (b *baseline) suppress(file report.File) {
 		}
 		result.Findings = fresh
 	}
+	return suppressed
 }
 
 // advise warns if the pass relied on entries that could hide a new problem.
 func (b *baseline) advise(a *app.App) {
-	if b.Pass != nil && b.Unverified > 0 {
+	if b.Pass != nil && b.unverified+b.Unverified > 0 {
 		a.Warn(fmt.Errorf("baseline %s is from an earlier version of Sluice, and does not fully identify %d of the known findings; "+
-			"regenerate it with -o json=FILE and without --baseline", b.file, b.Unverified))
+			"regenerate it with -o json=FILE and without --baseline", b.file, max(b.unverified, b.Unverified)))
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -18,11 +17,12 @@ import (
 // checkOptions holds the flags of the check command.
 type checkOptions struct {
 	*app.App
-	asWritten bool
-	fix       bool
-	failOn    string
-	istio     string
-	outputs   outputFlag
+	asWritten    bool
+	fix          bool
+	failOn       string
+	failOnUnread bool
+	istio        string
+	outputs      outputFlag
 	// baselineFile is the report of an earlier run, and known is its content.
 	baselineFile string
 	known        *baseline
@@ -41,9 +41,13 @@ func checkCommand(a *app.App) *cobra.Command {
 applied in memory first, so the rules evaluate what would actually run. Use
 --as-written to check the unpatched manifests.
 
-Directories are searched recursively for .yaml, .yml and .json files. Hidden
-files and symbolic links to directories are skipped. Use "-" for standard input,
-and -k to render a kustomization.
+Directories are searched recursively for .yaml, .yml and .json files. Their
+kustomizations and Helm charts are rendered, as Flux or Argo CD deploys them,
+and each environment is checked by itself; see "sluice environments". Hidden
+files and symbolic links to directories are skipped. Use "-" for standard input.
+
+Every report lists what was not read or not decided. That changes the exit code
+only with --fail-on-unread.
 
 Repeat -o to write several reports. Only one of them can go to standard output.
   text      human-readable, with source excerpts
@@ -81,8 +85,12 @@ during the rolling restart.
 Exit codes:
   0  no findings at or above --fail-on
   1  findings at or above --fail-on
-  2  invalid usage or unreadable input; readable input is still checked`,
-		Example: `  # Check a Helm chart
+  2  invalid usage, unreadable input or --fail-on-unread; readable input is
+     still checked`,
+		Example: `  # Check all that a repository deploys
+  sluice check .
+
+  # Check a Helm chart with your own values
   helm template my-kafka ./chart | sluice check -
 
   # Check a kustomize overlay
@@ -121,6 +129,7 @@ Exit codes:
 	a.CompleteFlag(command)
 	a.AssumeAmbientFlag(command)
 	a.KustomizeFlag(command)
+	a.EnvironmentFlags(command)
 	flags := command.Flags()
 	c.complete = func() bool { return flags.Lookup("complete").Value.String() == "true" }
 	flags.BoolVar(&c.asWritten, "as-written", false, "check the manifests as written, without the webhook's changes")
@@ -130,6 +139,7 @@ Exit codes:
 	_ = command.MarkFlagFilename("baseline", "json")
 	severities := []string{string(verdict.Error), string(verdict.Warning), string(verdict.Info), app.Never}
 	app.Choose(command, &c.failOn, "fail-on", "", "lowest severity that causes exit code 1: `error|warning|info|never`", severities...)
+	flags.BoolVar(&c.failOnUnread, "fail-on-unread", false, "exit with 2 if something was not read or not decided, or if the input has no objects")
 	flags.VarP(&c.outputs, "output", "o", "report `FORMAT`, or FORMAT=FILE to write it to a file (repeatable; default text)")
 	app.Complete(command, "output", formatNames()...)
 	return command
@@ -161,7 +171,10 @@ func (c *checkOptions) validateArgs(command *cobra.Command, arguments []string) 
 
 func (c *checkOptions) run(ctx context.Context, arguments []string) error {
 	c.Judges = true
-	var err error
+	_, err := c.Settings() // before trial runs copy it, since the file may be a pipe
+	if err != nil {
+		return err
+	}
 	if c.known, err = readBaseline(c.baselineFile); err != nil {
 		return err
 	}
@@ -174,76 +187,35 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) error {
 	if err != nil {
 		return err
 	}
-	deployments, err := c.deployments(ctx, arguments)
+	inputs := c.inputs(ctx, arguments)
+	environments, err := c.Environments(ctx, inputs, nil)
 	if err != nil {
 		return err
 	}
-	inputs := slices.Concat(deployments...)
-	run := &checkRun{checkOptions: c, outcome: app.Tally{App: c.App, Hints: c.outputs.includesText()}, sources: sources{app: c.App}}
-	if len(deployments) > 1 {
-		run.repeated = repeatedFindings{}
+	c.Use(environments...)
+	run := &checkRun{checkOptions: c, outcome: app.Tally{App: c.App, Hints: c.outputs.includesText()}}
+	if len(environments) > 1 {
+		run.merged = newMergedReport()
 	}
-	c.known.restart()
-	for i, deployment := range deployments {
-		review, problems, err := c.Prepare(ctx, deployment)
-		if run.first = i == 0; err == nil && run.first {
-			err = run.start(inputs)
-		}
-		if err != nil {
+	for _, environment := range environments {
+		inputs = append(inputs, environment.Inputs()...)
+	}
+	for _, environment := range environments {
+		if err := run.check(ctx, environment, inputs); err != nil {
 			return err
 		}
-		run.outcome.Count(problems)
-		if err := c.evaluate(ctx, review, deployment, run.emit); err != nil {
-			return err
-		}
+	}
+	if err := run.finish(environments); err != nil {
+		return err
 	}
 	c.known.advise(c.App)
-	incomplete := run.outcome.Unusable && run.objects == 0 || slices.ContainsFunc(inputs, func(in *app.Input) bool { return in.Failed != nil })
+	incomplete := run.outcome.Unusable && run.objects == 0 || run.unreadable
 	// A write error takes precedence over findings.
 	if err := errors.Join(run.reporter.Flush(), saveReports(c.App, run.reporter.files, incomplete)); err != nil {
 		return err
 	}
+	run.outcome.Count(run.gaps())
 	return run.outcome.Exit()
-}
-
-// checkRun collects the results of all deployments.
-type checkRun struct {
-	*checkOptions
-	reporter *reports
-	outcome  app.Tally
-	sources  sources
-	objects  int
-	// repeated is nil if there is one deployment. first is true during the first one.
-	repeated repeatedFindings
-	first    bool
-}
-
-func (r *checkRun) start(inputs []*app.Input) (err error) {
-	if assumption := migration.Ambient(r.AssumeAmbient).Assumption(); assumption != "" {
-		_, _ = fmt.Fprintf(r.Stderr, "Preview, assuming that %s.\n", assumption)
-	}
-	r.reporter, err = r.openReports(inputs)
-	return err
-}
-
-func (r *checkRun) emit(result *app.ReviewedInput) error {
-	rendered := result.Input.IsRendered()
-	if r.repeated != nil && !rendered {
-		r.repeated.deduplicate(result, r.first)
-	}
-	r.known.suppress(result.Report)
-	if r.repeated != nil && rendered {
-		nameOverlay(result)
-	}
-	if r.first || rendered {
-		r.outcome.Take(result)
-	} else if !slices.ContainsFunc(result.Report.Objects, func(one report.Object) bool { return len(one.Verdict.Findings) > 0 }) {
-		return nil
-	}
-	r.objects += len(result.Report.Objects)
-	r.outcome.Failed = r.outcome.Failed || r.fails(result.Report)
-	result.Report.Line = r.sources.of(result)
-	return r.reporter.Write(result.Report)
 }
 
 // evaluate reviews the inputs and calls emit with each result, after removing duplicate findings.

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -115,6 +116,7 @@ Exit codes:
 	}
 	a.ReviewFlags(command)
 	a.KustomizeFlag(command)
+	a.EnvironmentFlags(command)
 	outputFileFlag(command, &output)
 	command.Flags().BoolVar(&allClients, "all-clients", false, "assume the manifests include every client, and enforce the client policy instead of a dry run")
 	command.Flags().StringVar(&expose, "expose", "", "`HOST` or HOST:PORT of a gateway; generate the objects that expose each broker as POD.HOST")
@@ -145,6 +147,8 @@ type companionWriter struct {
 	// workloads counts the recognized workloads.
 	workloads int
 	remote    remoteObjects
+	// gap is unread input that may hold clients, or nil.
+	gap *unread.Item
 }
 
 // generatedObject is a companion object of the workload owner.
@@ -162,7 +166,10 @@ func joinObjects(objects []generatedObject) []byte {
 }
 
 func writeCompanions(ctx context.Context, a *app.App, arguments []string, output string, files *pipeline.Files, remote remoteObjects) error {
-	inputs := a.Inputs(arguments)
+	inputs, err := a.Deployment(ctx, arguments)
+	if err != nil {
+		return err
+	}
 	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
 		return err
@@ -176,6 +183,7 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files, remote: remote}
 	all.files.Described, all.files.Clients = review.Described, clients
 	unchanged := newImpact(a, inputs, pipeline.Whole)
+	all.gap = unread.First(review.Unread(), (*unread.Scope).MayHideClients)
 	for _, in := range inputs {
 		failed, err := all.input(ctx, review, in)
 		if err != nil {
@@ -242,6 +250,9 @@ func (b *companionWriter) write(output string) error {
 
 // input generates the companions of one input. An error aborts the run; problems do not.
 func (b *companionWriter) input(ctx context.Context, r *app.Review, in *app.Input) (problems []error, err error) {
+	if !in.IsManifest() {
+		return nil, nil
+	}
 	file, err := b.Read(ctx, in)
 	if err != nil {
 		return []error{err}, ctx.Err()
@@ -250,7 +261,7 @@ func (b *companionWriter) input(ctx context.Context, r *app.Review, in *app.Inpu
 		switch {
 		case ctx.Err() != nil:
 			return problems, ctx.Err()
-		case err != nil && (in.IsForeign(file) || in.Chart() != ""):
+		case err != nil && r.Excuses(in, file):
 			continue
 		case err != nil:
 			problems = append(problems, err)
@@ -307,6 +318,8 @@ func (b *companionWriter) add(found *pipeline.ObjectCompanions) error {
 		switch {
 		case missing.IsRemote():
 			b.remote.add(missing, text)
+		case b.gap != nil && enforces(missing.Object.Kind, string(text)):
+			err = b.logf("%s: %s skipped: %s [%s]", found.Object, missing.Object, mayBlock(b.gap), codeBlocksClient)
 		case !ok:
 			b.generated = append(b.generated, generatedObject{name: missing.Object, owner: found.Object, text: text})
 			b.written[missing.Object] = content

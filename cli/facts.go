@@ -53,6 +53,7 @@ receives, so you can run the rules with OPA or conftest.`,
 	}
 	a.ReviewFlags(command)
 	a.KustomizeFlag(command)
+	a.EnvironmentFlags(command)
 	a.PolicyFlag(command)
 	a.CompleteFlag(command)
 	command.Flags().BoolVar(&asWritten, "as-written", false, "use the manifests as written, without the webhook's changes")
@@ -61,7 +62,10 @@ receives, so you can run the rules with OPA or conftest.`,
 }
 
 func printFacts(ctx context.Context, a *app.App, arguments []string, asWritten, asJSON bool) error {
-	inputs := a.Inputs(arguments)
+	inputs, err := a.Deployment(ctx, arguments)
+	if err != nil {
+		return err
+	}
 	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
 		return err

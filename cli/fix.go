@@ -68,6 +68,7 @@ func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixa
 		return nil, err
 	}
 	unchanged := newImpact(c.App, c.inputs(ctx, arguments), pipeline.Whole)
+	unchanged.renders = true
 	byFile := func(chosen []int) (files []*fixable) {
 		for _, i := range chosen {
 			at := slices.IndexFunc(files, func(file *fixable) bool { return file.name == fixes[i].Fix.File })
@@ -102,41 +103,12 @@ func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixa
 type fixKey struct {
 	object              verdict.Object
 	rule, file, message string
+	// line is only set to tell findings apart within one pass.
+	line int
 }
 
 func keyOfFix(finding *verdict.Finding) fixKey {
 	return fixKey{object: finding.Object, rule: finding.Rule, file: finding.File, message: finding.Message}
-}
-
-// fixes returns the findings that have a fix.
-func (c *checkOptions) fixes(ctx context.Context, arguments []string) (all []verdict.Finding, err error) {
-	inputs := c.inputs(ctx, arguments)
-	review, _, err := c.Prepare(ctx, inputs)
-	if err != nil {
-		return nil, err
-	}
-	clear(c.refused) // an earlier fix may have made one harmless
-	created := map[verdict.Object]bool{}
-	c.known.restart()
-	err = c.evaluate(ctx, review, inputs, func(result *app.ReviewedInput) error {
-		c.known.suppress(result.Report)
-		for i := range result.Report.Objects {
-			for _, finding := range result.Report.Objects[i].Verdict.Findings {
-				if finding.Fix == nil || finding.Fix.Refused != "" {
-					continue
-				}
-				if object := finding.Fix.Creates; object != nil {
-					if created[*object] {
-						continue // already created for another workload; the next pass checks this one against it
-					}
-					created[*object] = true
-				}
-				all = append(all, finding)
-			}
-		}
-		return nil
-	})
-	return all, err
 }
 
 // fixedFile is a file, its new content, and the findings that this fixes.

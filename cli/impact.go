@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 
@@ -20,9 +19,11 @@ import (
 // impact finds the connections that a change to the manifests would break. It traces them as can-connect
 // does, before and after the change.
 type impact struct {
-	app    app.App
+	app    *app.App
 	inputs []*app.Input
 	extent pipeline.Extent
+	// renders is true if the inputs are the files of a repository, whose environments are traced.
+	renders bool
 	// originals holds the earlier content of files that have already been overwritten.
 	originals map[string][]byte
 	// working holds the connections that are not known to fail before the change. It is nil until needed.
@@ -30,8 +31,9 @@ type impact struct {
 }
 
 type connectionKey struct {
-	client verdict.Object
-	to     string
+	client      verdict.Object
+	to          string
+	environment string
 }
 
 // brokenConnection is a connection that fails after a change.
@@ -46,8 +48,8 @@ func (b brokenConnection) String() string {
 
 // newImpact remembers the inputs, without consuming them. It prints no warnings, which the command has.
 func newImpact(a *app.App, inputs []*app.Input, extent pipeline.Extent) *impact {
-	i := &impact{app: *a, extent: extent, originals: map[string][]byte{}}
-	i.app.Stderr, i.app.Warned, i.app.Judges = &app.Screen{Writer: io.Discard}, maps.Clone(a.Warned), false
+	i := &impact{app: a.Quiet(), extent: extent, originals: map[string][]byte{}}
+	i.app.Judges = false
 	for _, in := range inputs {
 		i.inputs = append(i.inputs, new(*in))
 	}
@@ -80,12 +82,25 @@ func (i *impact) trace(ctx context.Context, contents map[string][]byte, visit fu
 	for _, in := range i.inputs {
 		inputs = append(inputs, new(*in))
 	}
+	if !i.renders {
+		return i.traceIn(ctx, "", inputs, contents, visit)
+	}
+	environments, err := i.app.Environments(ctx, inputs, contents)
+	for _, environment := range environments {
+		err = cmp.Or(err, i.traceIn(ctx, environment.Name, environment.Inputs(), contents, visit))
+	}
+	return err
+}
+
+func (i *impact) traceIn(ctx context.Context, environment string, inputs []*app.Input, contents map[string][]byte, visit func(connectionKey, *pipeline.Connection)) error {
 	for _, name := range slices.Sorted(maps.Keys(contents)) {
 		at := slices.IndexFunc(inputs, func(in *app.Input) bool { return in.Name == name })
-		if at < 0 {
+		if at < 0 && !i.renders {
 			at, inputs = len(inputs), append(inputs, &app.Input{Name: name})
 		}
-		inputs[at].Kept = document.NewFile(name, contents[name])
+		if at >= 0 {
+			inputs[at].Kept = document.NewFile(name, contents[name])
+		}
 	}
 	kept := make([]*document.File, len(inputs))
 	for at, in := range inputs {
@@ -106,7 +121,7 @@ func (i *impact) trace(ctx context.Context, contents map[string][]byte, visit fu
 		all, _ := network.Connections(ctx, member) // settings that contradict the mesh leave a connection unknown
 		for _, c := range all {
 			if isProtected(c) {
-				visit(connectionKey{member.Named(), c.To}, c)
+				visit(connectionKey{member.Named(), c.To, environment}, c)
 			}
 		}
 	}

@@ -98,6 +98,8 @@ func (o *outputFlag) Set(text string) error {
 type reports struct {
 	writers []report.Writer
 	files   []*reportFile
+	// printsText is true if the text report goes to standard output.
+	printsText bool
 }
 
 // reportFile is a report that is written to its file once it is complete.
@@ -116,6 +118,7 @@ func (c *checkOptions) openReports(inputs []*app.Input) (*reports, error) {
 	}
 	for _, wanted := range outputs {
 		if wanted.file == "" {
+			all.printsText = wanted.name == formats[0].name
 			all.writers = append(all.writers, wanted.open(c, c.Stdout, c.OutputStyle()))
 			continue
 		}

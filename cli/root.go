@@ -17,7 +17,7 @@ var commandGroups = []struct {
 	commands  []string
 }{
 	{"start", "Get started:", []string{"demo"}},
-	{"manifests", "Work with manifests:", []string{"check", "companions", "facts", "inject", "waivers"}},
+	{"manifests", "Work with manifests:", []string{"check", "companions", "environments", "facts", "inject", "waivers"}},
 	{"troubleshoot", "Inspect, troubleshoot and restart:", []string{"audit", "can-connect", "context", "diagnose", "plan", "restart"}},
 	{"access", "Kafka identity and ACLs:", []string{"acl", "can-i", "identity", "principal", "who-can"}},
 	{"webhook", "Manage the webhook:", []string{"install", "rbac-sync", "serve", "uninstall", "verify"}},
@@ -47,7 +47,7 @@ that the admission webhook runs in the cluster.`,
 	}
 	root.PersistentFlags().Var(app.NewChoice(&a.Colours, "auto", "always", "never"), "color", "when to use color: `auto|always|never`")
 	app.Complete(root, "color", "auto", "always", "never")
-	for _, command := range []*cobra.Command{injectCommand(a), checkCommand(a), companionsCommand(a), diagnoseCommand(a), factsCommand(a), waiversCommand(a)} {
+	for _, command := range []*cobra.Command{injectCommand(a), checkCommand(a), companionsCommand(a), diagnoseCommand(a), environmentsCommand(a), factsCommand(a), waiversCommand(a)} {
 		root.AddCommand(withFilenameFlag(command))
 	}
 	root.AddCommand(serveCommand(a), rbacSyncCommand(a), explainCommand(a), policiesCommand(a), catalogueCommand(a), versionCommand(a))

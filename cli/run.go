@@ -27,6 +27,9 @@ func Run(ctx context.Context, arguments []string, stdin io.Reader, stdout, stder
 	root.InitDefaultCompletionCmd(arguments...)
 	eachCommand(root, rejectUnknownSubcommands)
 	command, err := root.ExecuteContextC(ctx)
+	if ctx.Err() == nil {
+		a.WarnOfUnread()
+	}
 	code := finish(ctx, a, command, err)
 	printHints(a, command)
 	return code

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/network/netpol"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -174,6 +175,11 @@ func (c *Connection) allow(ctx context.Context, e *End, direction netpol.Directi
 	}
 	c.assume(decided.Assumes)
 	label := "NetworkPolicy " + nameOf(decided.Policy)
+	if inference := decided.Policy.Root.At("metadata", "annotations", strimzi.InferredAnnotation).Text(); inference != "" {
+		if label = "inferred " + label; decided.Answer != mesh.Yes {
+			c.assume(inference)
+		}
+	}
 	switch decided.Answer {
 	case mesh.Yes:
 		result.Message = label + " allows " + direction.Rules

@@ -37,9 +37,6 @@ func (n *Network) Connect(ctx context.Context, from *Member, host string, port i
 	if n.extent == Whole && c.Answer != mesh.Unknown {
 		c.Assumptions = slices.Insert(c.Assumptions, 0, "a policy that is not among the files does not exist")
 	}
-	if n.assumption != "" && c.Answer != mesh.Unknown {
-		c.Assumptions = slices.Insert(c.Assumptions, 0, n.assumption)
-	}
 	if n.move != nil {
 		c.Assumptions = slices.Insert(c.Assumptions, 0, n.move.assumption)
 	}

@@ -50,8 +50,6 @@ type Network struct {
 	// hasController is true if there is such a member.
 	controllerLinks []controllerLink
 	hasController   bool
-	// assumption applies to all connections. It may be empty.
-	assumption string
 	// move is set if the network is a preview.
 	move *move
 }
@@ -139,10 +137,7 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 		listeners: map[*links.Server][]pods.ClientListener{}, nodes: map[*links.Server]*topology.Node{},
 		failedStartups: map[*links.Server]*startupFailure{},
 	}
-	kustomized := readKustomizations(requests)
-	n.assumption = kustomized.assumption
 	for _, one := range definitionsOf(requests, others) {
-		one.doubt = cmp.Or(one.doubt, kustomized.doubts[one.Root])
 		if err := cmp.Or(ctx.Err(), n.add(ctx, &one)); err != nil {
 			return nil, err
 		}

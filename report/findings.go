@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -43,6 +44,7 @@ func (f *Findings) Write(file File) error {
 		f.disagreements(&out, file.Objects[i].Verdict.Skips)
 		f.recordOutsideMesh(&file.Objects[i])
 	}
+	out.WriteString(unread.Section(unread.Lines(file.Unread, unread.Shown)))
 	_, err := out.WriteTo(f.to)
 	return err
 }

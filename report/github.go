@@ -38,6 +38,10 @@ func (g *GitHub) Write(file File) error {
 			g.finding(&out, &findings[j])
 		}
 	}
+	for i := range file.Unread {
+		item, level := &file.Unread[i], map[bool]string{false: "notice", true: "error"}[file.UnreadFails]
+		fmt.Fprintf(&out, "::%s file=%s,line=%d,title=%s::%s\n", level, gitHubProperty.Replace(item.File), max(item.Line, 1), unreadRule, gitHubText.Replace(item.Text()))
+	}
 	_, err := out.WriteTo(g.to)
 	return err
 }

@@ -1,6 +1,8 @@
 package report
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -67,6 +69,16 @@ func (g *GitLab) Write(file File) error {
 			}); err != nil {
 				return err
 			}
+		}
+	}
+	for i := range file.Unread {
+		item, severity := &file.Unread[i], map[bool]string{false: "info", true: "major"}[file.UnreadFails]
+		sum := sha256.Sum256([]byte(item.File + "\x00" + item.Message))
+		if err := g.issues.add(issue{
+			Description: item.Text(), CheckName: unreadRule, Fingerprint: g.seen.unique(hex.EncodeToString(sum[:16])), Severity: severity,
+			Location: codeQualityPlace{filepath.ToSlash(filepath.Clean(item.File)), codeQualityLines{max(item.Line, 1)}},
+		}); err != nil {
+			return err
 		}
 	}
 	return g.issues.drain(g.to, "[")

@@ -5,23 +5,25 @@ import (
 	"encoding/json"
 	"io"
 
+	"github.com/sluice-dev/sluice/internal/findings/baseline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// JSON writes one object with the keys findings, changes, skips and summary, each
-// list in the order of the input. Findings are streamed; the other lists are held,
+// JSON writes one object with the keys findings, changes, skips, unread and summary,
+// each list in the order of the input. Findings are streamed; the other lists are held,
 // encoded, until Flush.
 type JSON struct {
 	to             io.Writer
 	findings       list
 	changes, skips list
+	unread         list
 	summary        Summary
 }
 
 // NewJSON returns a writer of JSON.
 func NewJSON(to io.Writer) *JSON {
 	inside := list{indent: "  "}
-	return &JSON{to: to, findings: inside, changes: inside, skips: inside, summary: NewSummary()}
+	return &JSON{to: to, findings: inside, changes: inside, skips: inside, unread: inside, summary: NewSummary()}
 }
 
 // list incrementally encodes an indented JSON array.
@@ -82,7 +84,12 @@ func encode(value any, prefix string) ([]byte, error) {
 func (j *JSON) Write(file File) error {
 	j.summary.Add(file)
 	for _, object := range file.Objects {
-		if err := j.add(object.Verdict); err != nil {
+		if err := j.add(object.Verdict, file.Environments); err != nil {
+			return err
+		}
+	}
+	for i := range file.Unread {
+		if err := j.unread.add(&file.Unread[i]); err != nil {
 			return err
 		}
 	}
@@ -92,9 +99,9 @@ func (j *JSON) Write(file File) error {
 // openFindings precedes the first finding.
 const openFindings = "{\n  \"findings\": ["
 
-func (j *JSON) add(result verdict.Verdict) error {
+func (j *JSON) add(result verdict.Verdict, environments map[verdict.Finding][]baseline.Occurrence) error {
 	for _, finding := range result.Findings {
-		if err := j.findings.add(finding); err != nil {
+		if err := j.findings.add(baseline.Entry{Finding: finding, Environments: environments[finding]}); err != nil {
 			return err
 		}
 	}
@@ -124,6 +131,9 @@ func (j *JSON) Flush() error {
 	out.WriteString(",\n  \"skips\": [")
 	out.Write(j.skips.Bytes())
 	out.WriteString(j.skips.end())
+	out.WriteString(",\n  \"unread\": [")
+	out.Write(j.unread.Bytes())
+	out.WriteString(j.unread.end())
 	summary, err := encode(j.summary, "  ")
 	if err != nil {
 		return err

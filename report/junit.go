@@ -43,6 +43,16 @@ func (j *JUnit) Write(file File) error {
 			Message: "a document could not be read; see standard error for details", Type: "unusable",
 		}})
 	}
+	for i := range file.Unread {
+		suite.Name = unreadRule
+		test := junit.Testcase{Name: printable(file.Unread[i].File + ": " + file.Unread[i].Message), Classname: unreadRule}
+		if result := (&junit.Result{Message: printable(file.Unread[i].String())}); file.UnreadFails {
+			test.Error = result
+		} else {
+			test.Skipped = result
+		}
+		suite.AddTestcase(test)
+	}
 	if suite.Tests > 0 {
 		encoder := xml.NewEncoder(&out)
 		encoder.Indent("  ", "  ")

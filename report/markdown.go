@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -21,11 +22,15 @@ type Markdown struct {
 	shown   int
 	left    int
 	summary Summary
+	unread  []unread.Item
 }
 
 // markdownFindings is the maximum number of findings shown. GitHub limits comments to 65,536
 // characters.
 const markdownFindings = 100
+
+// markdownUnread is the same for the list of what was not read.
+const markdownUnread = 30
 
 // NewMarkdown returns a writer of Markdown.
 func NewMarkdown(to io.Writer, rules Rules) *Markdown {
@@ -35,6 +40,7 @@ func NewMarkdown(to io.Writer, rules Rules) *Markdown {
 // Write writes the findings of one file.
 func (m *Markdown) Write(file File) error {
 	m.summary.Add(file)
+	m.unread = append(m.unread, file.Unread...)
 	var out bytes.Buffer
 	for i := range file.Objects {
 		findings := file.Objects[i].findings()
@@ -90,6 +96,13 @@ func (m *Markdown) Flush() error {
 		}
 	}
 	if m.shown > 0 {
+		out.WriteByte('\n')
+	}
+	if len(m.unread) > 0 {
+		fmt.Fprintf(&out, "**%s:**\n\n", unread.Heading)
+		for _, line := range unread.Lines(m.unread, markdownUnread) {
+			fmt.Fprintf(&out, "- %s\n", cell(line))
+		}
 		out.WriteByte('\n')
 	}
 	fmt.Fprintln(&out, m.summary.sentence(m.summary.found()))

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/findings/baseline"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -31,7 +33,16 @@ type File struct {
 	Objects []Object
 	// Unusable counts the documents, or the file itself, that could not be read.
 	Unusable int
+	// Environments holds where each finding occurs, if the input has several environments.
+	Environments map[verdict.Finding][]baseline.Occurrence
+	// Unread is the run's list of what was not read or not decided. It arrives last, in a File that has nothing
+	// else. UnreadFails is true if it fails the run.
+	Unread      []unread.Item
+	UnreadFails bool
 }
+
+// unreadRule stands in the place of a rule in the formats that require one.
+const unreadRule = "sluice/unread"
 
 // findings returns the object's findings sorted by position.
 func (o *Object) findings() []verdict.Finding {
@@ -82,6 +93,8 @@ type Summary struct {
 	Known int `json:"known"`
 	// Unusable counts the documents and files that could not be read.
 	Unusable int `json:"unusable"`
+	// Unread counts what was not read or not decided.
+	Unread int `json:"unread,omitempty"`
 }
 
 // NewSummary returns an empty Summary with a zero count for each severity.
@@ -95,6 +108,9 @@ func NewSummary() Summary {
 
 // Add counts the results of one file.
 func (s *Summary) Add(file File) {
+	if s.Unread += len(file.Unread); len(file.Unread) > 0 {
+		return
+	}
 	s.Files++
 	s.Unusable += file.Unusable
 	for i := range file.Objects {

@@ -278,6 +278,7 @@ func TestJSONFormat(t *testing.T) {
       }
     }
   ],
+  "unread": [],
   "summary": {
     "files": 3,
     "objects": 3,

@@ -30,6 +30,8 @@ type SARIF struct {
 	indices  map[string]int
 	seen     repeats
 	unusable int
+	// notifications holds what was not read or not decided.
+	notifications []*sarif.Notification
 }
 
 // NewSARIF returns a SARIF. version is Sluice's version.
@@ -71,6 +73,15 @@ var sarifLevels = map[verdict.Severity]string{verdict.Error: sarif.LevelError, v
 // Write writes the findings of one file.
 func (s *SARIF) Write(file File) error {
 	s.unusable += file.Unusable
+	for i := range file.Unread {
+		item, level := &file.Unread[i], sarif.LevelWarning
+		if file.UnreadFails {
+			level, s.unusable = sarif.LevelError, s.unusable+1
+		}
+		place := sarif.NewPhysicalLocation().WithArtifactLocation(sarif.NewArtifactLocation().WithURI(fileURI(item.File))).WithRegion(sarif.NewRegion().WithStartLine(max(item.Line, 1)))
+		s.notifications = append(s.notifications, sarif.NewNotification().WithLevel(level).WithMessage(sarif.NewTextMessage(item.Text())).
+			WithLocations([]*sarif.Location{sarif.NewLocation().WithPhysicalLocation(place)}))
+	}
 	for i := range file.Objects {
 		findings := file.Objects[i].findings()
 		for j := range findings {
@@ -216,7 +227,11 @@ func (s *SARIF) Flush() error {
 	if err != nil {
 		return err
 	}
-	invocations, err := encode([]*sarif.Invocation{sarif.NewInvocation().WithExecutionSuccessful(s.unusable == 0)}, "      ")
+	invocation := sarif.NewInvocation().WithExecutionSuccessful(s.unusable == 0)
+	if s.notifications != nil {
+		invocation.WithToolExecutionNotifications(s.notifications)
+	}
+	invocations, err := encode([]*sarif.Invocation{invocation}, "      ")
 	if err != nil {
 		return err
 	}

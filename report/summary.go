@@ -24,6 +24,9 @@ func (s *Summary) sentence(outcome string) string {
 	if s.Unusable > 0 {
 		seen += fmt.Sprintf("; %d could not be read", s.Unusable)
 	}
+	if s.Unread > 0 {
+		seen += "; " + Count(s.Unread, "item") + " not read or not decided"
+	}
 	return seen
 }
 

@@ -4,10 +4,12 @@ package app
 
 import (
 	"io"
+	"maps"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/settings"
@@ -30,8 +32,13 @@ type App struct {
 	ContextFiles   []string
 	// kustomized lists the kustomization files of the directories given with -k.
 	kustomized []string
-	// excluded holds the --exclude patterns.
-	excluded patterns
+	// excluded holds the --exclude patterns, and directories the arguments that they may be relative to.
+	excluded    patterns
+	directories []string
+	// environment is the value of --env, and copies holds those of --local-copy.
+	environment string
+	copies      map[string]string
+	unread      *unread.List
 	// PolicyPaths are the values of --policy. customRules holds the bundles loaded from them so
 	// far.
 	PolicyPaths []string
@@ -49,6 +56,13 @@ type App struct {
 	// Judges enables checking the connections between workloads as well.
 	Judges  bool
 	Colours string
+}
+
+// Quiet returns a copy for a trial run, which prints no warnings and has its own list of unread input.
+func (a *App) Quiet() *App {
+	quiet := *a
+	quiet.Stderr, quiet.Warned, quiet.unread = &Screen{Writer: io.Discard}, maps.Clone(a.Warned), nil
+	return &quiet
 }
 
 // SettingsFlag adds --settings to command.

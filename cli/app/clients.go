@@ -36,6 +36,9 @@ func (r *Review) Network(ctx context.Context, inputs []*Input, extent pipeline.E
 		return nil, nil, ctx.Err()
 	}
 	network, err := r.Pipeline.Network(ctx, checked, others, extent)
+	if err == nil {
+		r.app.Unread().Add(r.environment, network.MissingConfig(r.Described)...)
+	}
 	if err != nil || len(r.moved) == 0 {
 		return network, unread, err
 	}
@@ -63,16 +66,18 @@ func (r *Review) blockedConnections(ctx context.Context, inputs []*Input) (pipel
 		return nil, err
 	}
 	blocked := network.Endings(ctx)
+	if r.app.complete {
+		r.app.Unread().Add(r.environment, network.Undecided(ctx)...)
+	}
 	return blocked, ctx.Err()
 }
 
 // EachObject calls visit for every object in the context files (own is false) and then in the
 // inputs (own is true). It returns the errors for inputs that could not be read.
 func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(object pipeline.Request, own bool)) (problems []error) {
-	visitFile := func(file *document.File, own bool) []error { return r.eachObjectIn(ctx, file, own, visit) }
 	for _, in := range r.contextInputs {
 		if file, err := r.app.readContext(ctx, in); err == nil && (in.IsManifest() || !in.Found) {
-			visitFile(file, false)
+			r.eachObjectIn(ctx, in, file, false, visit)
 		}
 	}
 	for _, in := range inputs {
@@ -85,23 +90,19 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(obj
 			problems = append(problems, err)
 			continue
 		}
-		if failed := visitFile(file, true); !in.IsForeign(file) && in.Chart() == "" {
+		if failed := r.eachObjectIn(ctx, in, file, true, visit); len(failed) > 0 && !r.Excuses(in, file) {
 			problems = append(problems, failed...)
 		}
 		if r.app.Judges {
 			in.Kept, in.known = file, nil // the visited objects hold on to it anyway
 		}
 	}
-	for _, in := range inputs {
-		for _, file := range in.patched() {
-			visitFile(file, true)
-		}
-	}
 	return problems
 }
 
 // eachObjectIn is EachObject for one file. It returns the syntax errors.
-func (r *Review) eachObjectIn(ctx context.Context, file *document.File, own bool, visit func(pipeline.Request, bool)) (failed []error) {
+func (r *Review) eachObjectIn(ctx context.Context, in *Input, file *document.File, own bool, visit func(pipeline.Request, bool)) (failed []error) {
+	unread := 0
 	for doc, err := range document.ReadObjects(file, nil) {
 		switch {
 		case ctx.Err() != nil:
@@ -111,6 +112,9 @@ func (r *Review) eachObjectIn(ctx context.Context, file *document.File, own bool
 			continue
 		case own && r.app.Judges:
 			file.Keep(doc) // the review follows, and parsing is most of its cost
+		}
+		if own {
+			r.noteUnread(in, doc, &unread)
 		}
 		for root := range workload.Objects(doc.Root) {
 			visit(pipeline.Request{Root: r.moved.Restart(ctx, root, r.app.Namespace), Document: doc, Namespace: r.app.Namespace}, own)

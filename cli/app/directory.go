@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,7 +17,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
-	"github.com/sluice-dev/sluice/report"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 )
 
 // ManifestExtensions lists the file extensions that are read from a directory.
@@ -27,14 +28,10 @@ var ManifestExtensions = []string{"yaml", "yml", "json"}
 // is read.
 func (a *App) Inputs(arguments []string) []*Input {
 	var all []*Input
-	type identity struct {
-		path     string
-		rendered bool
-	}
-	seen := map[identity]bool{}
+	seen := map[inputKey]bool{}
 	var skipped []string
 	add := func(in *Input) {
-		if key := (identity{filepath.Clean(in.Name), in.rendered}); !seen[key] {
+		if key := (inputKey{filepath.Clean(in.Name), in.rendered}); !seen[key] {
 			seen[key] = true
 			all = append(all, in)
 		}
@@ -46,6 +43,9 @@ func (a *App) Inputs(arguments []string) []*Input {
 			continue
 		}
 		before := len(all)
+		if !slices.Contains(a.directories, argument) {
+			a.directories = append(a.directories, argument)
+		}
 		a.walk(argument, argument, add, func(path string, entry fs.DirEntry) {
 			if mayHoldManifests(path, entry) {
 				skipped = append(skipped, path)
@@ -55,7 +55,7 @@ func (a *App) Inputs(arguments []string) []*Input {
 			add(&Input{Name: argument, Failed: a.emptyDirectoryError(argument)})
 		}
 	}
-	a.warnOfSkipped(slices.DeleteFunc(skipped, func(path string) bool {
+	a.noteSkipped(slices.DeleteFunc(skipped, func(path string) bool {
 		return slices.ContainsFunc(arguments, func(argument string) bool { return filepath.Clean(argument) == path })
 	}))
 	markPatches(all)
@@ -73,18 +73,28 @@ func PacksManifests(name string) bool {
 	return packed && (inner == "" || isManifest(inner))
 }
 
-// warnOfSkipped warns once of archives, compressed manifests and links to directories. kubectl does
-// not read them either.
-func (a *App) warnOfSkipped(paths []string) {
-	if len(paths) == 0 || a.Warned[paths[0]] {
-		return
+// noteSkipped lists archives, compressed manifests and links to directories. kubectl does not read them
+// either. The package of a chart's dependency is read with that chart.
+func (a *App) noteSkipped(paths []string) {
+	for _, path := range paths {
+		if _, err := os.Stat(filepath.Join(path, "..", "..", "Chart.yaml")); err == nil && filepath.Base(filepath.Dir(path)) == "charts" {
+			continue
+		}
+		item := unread.Item{File: path, Message: "an archive or compressed file in a directory is not read", Remedy: "unpack or name it, or skip it with --exclude"}
+		if inner, packed := input.Packed(path); !packed {
+			item.Message, item.Remedy, item.Scope = "a link to a directory is not followed", "name it too, or skip it with --exclude", unread.Anything("")
+			if target, err := filepath.EvalSymlinks(path); err != nil || slices.ContainsFunc(a.directories, func(top string) bool { return IsWithin(target, top) }) {
+				item.Scope = unread.Scope{} // its files are read under their own names
+			}
+		} else if inner != "" {
+			item.Scope = unread.OfText(readQuietly(path).Data, a.Namespace)
+		} else if item.Scope = unread.Anything(""); filepath.Ext(path) == ".tgz" {
+			item.Policies = false // a chart package, which is rendered if something installs it
+		}
+		if !slices.ContainsFunc(slices.Collect(maps.Values(a.copies)), func(local string) bool { return absolute(local) == absolute(path) }) {
+			a.Unread().Add("", item)
+		}
 	}
-	a.Warned[paths[0]] = true
-	others := ""
-	if len(paths) > 1 {
-		others = " and " + report.Count(len(paths)-1, "other file")
-	}
-	a.Warn(fmt.Errorf("skipped %s%s: archives, compressed files and links to directories are not read from a directory; unpack or name them, or use --exclude", paths[0], others))
 }
 
 // FilesBelow returns the regular files with a wanted name in the directories among arguments, and
@@ -126,7 +136,7 @@ func (a *App) walk(top, directory string, found func(*Input), other func(path st
 		case entry.IsDir():
 			a.walk(top, path, found, other)
 		case (isManifest(entry.Name()) || overlay.IsKustomization(path)) && !linksToDirectory(path, entry):
-			found(&Input{Name: path, Found: true, regular: entry.Type().IsRegular()})
+			found(&Input{Name: path, Found: true, directory: top, regular: entry.Type().IsRegular()})
 		default:
 			other(path, entry)
 		}
@@ -189,6 +199,18 @@ func (p *patterns) match(top, path string) bool {
 	return slices.ContainsFunc(*p, func(one *glob.Pattern) bool { return slices.ContainsFunc(names, one.Match) })
 }
 
+// isExcluded reports whether --exclude covers a file in a directory argument, or a directory that it is in.
+func (a *App) isExcluded(name string) bool {
+	return len(a.excluded) > 0 && slices.ContainsFunc(a.directories, func(top string) bool {
+		for path := name; IsWithin(path, top) && !IsWithin(top, path); path = filepath.Dir(path) {
+			if a.excluded.match(top, path) {
+				return true
+			}
+		}
+		return false
+	})
+}
+
 func (p *patterns) Set(text string) error {
 	text = strings.TrimSuffix(strings.TrimPrefix(filepath.ToSlash(text), "./"), "/")
 	if text == "" {
@@ -214,6 +236,5 @@ func (p *patterns) Type() string { return "glob" }
 
 // IsWithin reports whether a path is another one, or below it.
 func IsWithin(path, other string) bool {
-	below, err := filepath.Rel(absolute(other), absolute(path))
-	return err == nil && filepath.IsLocal(below)
+	return input.IsWithin(absolute(path), absolute(other))
 }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/files/overlay"
+	"github.com/sluice-dev/sluice/internal/repository/discovery"
 )
 
 // maxFileSize is the size limit for one input, in bytes. It fits a dump of a whole cluster but
@@ -44,37 +46,39 @@ type Input struct {
 	regular bool
 	// compression is the format that the file was decompressed from when it was read, if any.
 	compression string
-	// rendered is true for a kustomization given with -k.
+	// directory is the argument that the file was found in. outside is true for a file that a kustomization
+	// lists, and that is in no argument.
+	directory string
+	outside   bool
+	// rendered is true for the output of a kustomization or chart.
 	rendered bool
-	// derived is set for such a kustomization once it has been read, and for a patch that applies. It is
-	// a pointer so that Input stays comparable.
+	// derived is set for that once it has been rendered. It is a pointer so that Input stays comparable.
 	derived *derived
-	// role is what a kustomization uses the file for.
-	role role
-	// overlay is the directory of the kustomization that the file belongs to, if that has an effect on
-	// the manifests. buildable is true for a kustomization that no other one includes.
-	overlay   string
-	buildable bool
-	// opaque names a change of that kustomization whose effect is not known without rendering it.
-	opaque string
-	// outside lists the resources of that kustomization that are not among the inputs.
-	outside *[]string
+	role    role
+	// overlay is the kustomization that is not applied if the file is read as it is written.
+	overlay string
+	// environment is set for the inputs of an Environment.
+	environment *discovery.Environment
 }
 
-// derived holds what reading an input finds out about other files.
+// inputKey tells a kustomization file from its output.
+type inputKey struct {
+	name     string
+	rendered bool
+}
+
+// derived describes rendered manifests.
 type derived struct {
-	// sources are the files of a kustomization's build.
+	// sources are the files that they come from.
 	sources []string
-	// patched holds the objects that a patch applies to, with the patch applied.
-	patched []*document.File
+	// generate returns them. It is nil for -k.
+	generate func() *document.File
 }
 
-// Sources returns the files that a kustomization was rendered from, once it has been read.
+// Sources returns the files that the input was rendered from, once it has been read.
 func (in *Input) Sources() []string { return cmp.Or(in.derived, &derived{}).sources }
 
-func (in *Input) patched() []*document.File { return cmp.Or(in.derived, &derived{}).patched }
-
-// IsRendered reports whether the input is the output of a kustomization given with -k.
+// IsRendered reports whether the input is the output of a kustomization or chart.
 func (in *Input) IsRendered() bool { return in.rendered }
 
 // IsManifest is false for a file that a kustomization uses as a patch or to configure its build.
@@ -84,6 +88,10 @@ func (in *Input) IsManifest() bool { return in.role == manifestRole }
 // the input has been read.
 func (in *Input) Uneditable() string {
 	switch {
+	case in.rendered && !overlay.IsKustomization(in.Name):
+		return "Helm generates this object; make the change in the chart or its values"
+	case in.outside:
+		return "it is defined in " + in.Name + ", which is not one of the checked manifests; change it there"
 	case in.rendered || !in.IsManifest():
 		return "kustomize generates this object; make the change in its base or in a patch"
 	case in.compression != "":
@@ -98,6 +106,9 @@ func (a *App) Read(ctx context.Context, in *Input) (*document.File, error) {
 	if kept := in.Kept; kept != nil {
 		in.Kept = nil
 		return kept, nil
+	}
+	if in.derived != nil && in.derived.generate != nil {
+		return in.derived.generate(), nil
 	}
 	if in.rendered && in.Failed == nil {
 		return in.render(ctx)
@@ -143,7 +154,7 @@ func (a *App) Doubt(file *document.File, required bool) {
 		a.Warn(fmt.Errorf("%w; otherwise the cluster receives U+FFFD instead", stray))
 	}
 	switch empty := len(bytes.TrimSpace(input.TrimMark(file.Data))) == 0; {
-	case empty && file.IsGenerated():
+	case empty && file.IsGenerated() && overlay.IsKustomization(file.Name):
 		a.Warn(fmt.Errorf("%s: the kustomization renders no objects", file.Name))
 	case empty && required:
 		a.Warn(fmt.Errorf("%s: the input is empty; check whether the command that produced it failed", file.Name))
@@ -178,7 +189,7 @@ func unreadable(name string, err error) error {
 // readContext reads a context file. It caches files that can be read only once, because
 // check --fix loads the cluster state several times.
 func (a *App) readContext(ctx context.Context, in *Input) (*document.File, error) {
-	if file, ok := a.ContextRead[in.Name]; ok {
+	if file, ok := a.ContextRead[in.Name]; ok && in.derived == nil {
 		return file, nil
 	}
 	once := in.ReadsOnce()

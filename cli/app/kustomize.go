@@ -1,13 +1,10 @@
 package app
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
-	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -16,9 +13,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/files/fileargs"
 	"github.com/sluice-dev/sluice/internal/files/kustomize"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
-	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 // KustomizeFlag adds -k to a command that takes manifests as arguments. Each kustomization becomes an
@@ -73,35 +67,4 @@ func (in *Input) render(ctx context.Context) (*document.File, error) {
 	}
 	in.derived = &derived{sources: sources}
 	return file, nil
-}
-
-// commonKinds are often included, unchanged, by several kustomizations of one cluster.
-var commonKinds = []string{"Namespace", "CustomResourceDefinition", "ServiceAccount", "ConfigMap", "Secret"}
-
-// Overlap returns an error if two kustomizations define the same object. They are alternatives then,
-// and one could hide what the other lacks.
-func (a *App) Overlap(ctx context.Context, inputs []*Input) error {
-	rendered := slices.DeleteFunc(slices.Clone(inputs), func(in *Input) bool { return !in.rendered })
-	if len(rendered) < 2 {
-		return nil
-	}
-	type definition struct {
-		in   *Input
-		root *document.Node
-	}
-	seen := map[verdict.Object]definition{}
-	for _, in := range rendered {
-		if in.Kept, in.Failed = a.peek(ctx, in); in.Failed != nil {
-			continue
-		}
-		for root := range a.objectsOf(ctx, []*Input{in}, nil) {
-			name := workload.Identify(root)
-			name.APIVersion, name.Namespace = surroundings.KindOf(root).Group, cmp.Or(name.Namespace, a.Namespace)
-			if other, ok := seen[name]; ok && other.in != in && (!slices.Contains(commonKinds, name.Kind) || !document.Equal(other.root, root)) {
-				return fmt.Errorf("%s and %s both define %s, so they cannot be in one cluster; pass one at a time", filepath.Dir(other.in.Name), filepath.Dir(in.Name), name)
-			}
-			seen[name] = definition{in, root}
-		}
-	}
-	return nil
 }

@@ -31,7 +31,7 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 	}
 	state := surroundings.NewFiles(config.Mesh.RootNamespace, a.Namespace)
 	contextInputs := a.contextInputs(inputs)
-	a.warnOfOverlays(slices.Concat(inputs, contextInputs))
+	a.noteOverlays(slices.Concat(inputs, contextInputs))
 	if err := a.readContexts(ctx, state, contextInputs); err != nil {
 		return nil, nil, err
 	}
@@ -40,6 +40,9 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 		return nil, nil, ctx.Err()
 	}
 	r := a.newReview(config, state, contextInputs, a.AssumeAmbient)
+	if len(inputs) > 0 && inputs[0].environment != nil && !inputs[0].environment.Unlisted {
+		r.environment = inputs[0].environment.Name
+	}
 	if err := r.moved.Validate(ctx, state); err != nil {
 		return nil, nil, fmt.Errorf("--assume-ambient: %w", err)
 	}
@@ -68,14 +71,21 @@ func (a *App) newReview(config settings.Settings, state *surroundings.Files, con
 // are also among the inputs, so that a context directory may contain the manifests.
 func (a *App) contextInputs(inputs []*Input) []*Input {
 	all := a.Inputs(a.ContextFiles)
-	if !slices.ContainsFunc(all, func(in *Input) bool { return in.Found }) {
-		return all
+	if slices.ContainsFunc(all, func(in *Input) bool { return in.Found }) {
+		isInput := map[string]bool{}
+		for _, in := range inputs {
+			for _, name := range append(slices.Clip(in.Sources()), in.Name) {
+				isInput[absolute(name)] = true
+			}
+		}
+		all = slices.DeleteFunc(all, func(in *Input) bool { return in.Found && isInput[absolute(in.Name)] })
 	}
-	isInput := map[string]bool{}
 	for _, in := range inputs {
-		isInput[absolute(in.Name)] = true
+		if in.role == contextRole {
+			all = append(all, &Input{Name: in.Name, regular: true, derived: in.derived})
+		}
 	}
-	return slices.DeleteFunc(all, func(in *Input) bool { return in.Found && isInput[absolute(in.Name)] })
+	return all
 }
 
 // absolute returns the absolute form of path, or path itself if that fails.
@@ -127,7 +137,9 @@ func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs 
 			in.Failed = err
 			continue
 		}
-		a.Doubt(file, in.IsStandard())
+		if !in.rendered || !in.Found {
+			a.Doubt(file, in.IsStandard())
+		}
 		add := func(doc *document.Document) error {
 			file.Keep(doc)
 			return state.Add(doc)
@@ -140,13 +152,6 @@ func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs 
 			kept, in.Kept = size, file
 		} else {
 			in.known = file.Kept()
-		}
-	}
-	a.applyPatches(ctx, inputs)
-	for _, in := range inputs {
-		for _, file := range in.patched() {
-			_, failed := addAll(ctx, state.Add, document.ReadObjects(file, surroundings.Relevant))
-			problems = append(problems, failed...)
 		}
 	}
 	return problems

@@ -60,6 +60,22 @@ func (a *App) showProgress(inputs []*Input) (shown *bar, end func()) {
 	}
 }
 
+// showRendering starts a counter of rendered kustomizations and charts. It appears with the first, if standard
+// error is a terminal.
+func (a *App) showRendering() (shown *bar, end func()) {
+	if !a.Stderr.terminal() {
+		return &bar{}, func() {}
+	}
+	shown = &bar{files: true}
+	shown.ProgressBar = progressbar.NewOptions(-1, progressbar.OptionSetWriter(a.Stderr.Writer), progressbar.OptionThrottle(progressInterval),
+		progressbar.OptionShowCount(), progressbar.OptionSetDescription("rendering"), progressbar.OptionSetSpinnerChangeInterval(0))
+	return shown, func() {
+		if shown.State().CurrentNum > 0 {
+			_ = shown.Clear()
+		}
+	}
+}
+
 // size returns the input's size in bytes, or 0 if it is unknown.
 func (in *Input) size() int64 {
 	if in.Kept != nil {

@@ -30,6 +30,8 @@ type Review struct {
 	state     *surroundings.Files
 	// contextInputs are the context files, with directories expanded.
 	contextInputs []*Input
+	// environment is the name under which unread input is listed.
+	environment string
 	// moved lists the namespaces that are reviewed as if they were in ambient mode.
 	moved migration.Ambient
 	// Request is the template for every pipeline request.
@@ -64,10 +66,8 @@ type ReviewedInput struct {
 	problems, warnings []error
 	// overlooked lists unrecognized objects that mention Kafka or ZooKeeper.
 	overlooked []overlooked
-	// foreign is true if the file is not a manifest. chart is the Helm chart it is a template of,
-	// if any.
-	foreign bool
-	chart   string
+	// foreign is true if the file is not a manifest, and template if it is one that has to be rendered.
+	foreign, template bool
 	// seen is the number of bytes reviewed so far.
 	seen int
 }
@@ -117,6 +117,8 @@ func (r *ReviewedInput) Content() []byte {
 
 // Run reviews the inputs in parallel and calls emit with each result, in input order.
 func (r *Review) Run(ctx context.Context, inputs []*Input, emit func(*ReviewedInput) error) error {
+	r.app.Unread() // the workers share it
+	inputs = slices.DeleteFunc(slices.Clone(inputs), func(in *Input) bool { return in.role == contextRole })
 	progress, end := r.app.showProgress(inputs)
 	defer end()
 	r.progress = progress
@@ -144,31 +146,26 @@ func (r *Review) review(ctx context.Context, in *Input) *ReviewedInput {
 	if r.Splice || r.Objects {
 		defer result.omitForeign()
 	}
+	unread := 0
 	for doc, err := range document.ReadObjects(file, nil) {
 		switch {
 		case ctx.Err() != nil:
 			return result
-		case err != nil && in.IsForeign(file):
-			result.foreign = true
+		case err != nil && r.Excuses(in, file):
+			result.foreign = in.IsForeign(file) && in.Chart() == ""
+			result.template = !result.foreign
 		case err != nil:
-			if result.chart = in.Chart(); result.chart == "" {
-				result.unusable(err)
-			}
+			result.unusable(err)
 		default:
 			for _, repeated := range doc.Repeated {
 				result.warnings = append(result.warnings, fmt.Errorf("%w; using the last value", repeated))
 			}
-			if warning := unread(in, doc, doc.Root); warning != nil && len(result.warnings) < maxWarnings {
-				result.warnings = append(result.warnings, warning)
-			}
+			r.noteUnread(in, doc, &unread)
 			r.document(ctx, doc, result)
 		}
 	}
 	return result
 }
-
-// maxWarnings limits the warnings about unchecked content in one file.
-const maxWarnings = 5
 
 // omitForeign drops the results for a file in a directory that kubectl could not apply.
 func (r *ReviewedInput) omitForeign() {
@@ -177,10 +174,10 @@ func (r *ReviewedInput) omitForeign() {
 	}
 	objects := r.Report.Objects
 	isKustomization := overlay.IsKustomization(r.Input.Name)
-	if !isKustomization && r.chart == "" && len(objects) > 0 && !slices.ContainsFunc(objects, func(one report.Object) bool { return one.Object.Kind != "" }) {
+	if !isKustomization && !r.template && len(objects) > 0 && !slices.ContainsFunc(objects, func(one report.Object) bool { return one.Object.Kind != "" }) {
 		r.foreign = true
 	}
-	if r.Omitted = r.foreign || r.chart != "" || isKustomization; r.Omitted {
+	if r.Omitted = r.foreign || r.template || isKustomization; r.Omitted {
 		r.Spliced, r.Unspliced, r.Objects, r.Report.Objects = nil, 0, nil, nil
 	}
 }

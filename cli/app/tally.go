@@ -17,9 +17,10 @@ type Tally struct {
 	Failed bool
 	// Unusable selects exit code 2 and takes precedence over Failed.
 	Unusable bool
-	// foreign lists the skipped files that are not manifests; charts lists the Helm charts whose
-	// unrendered templates were skipped.
-	foreign, charts []string
+	// foreign lists the skipped files that are not manifests.
+	foreign []string
+	// complaints holds the problems that were printed, since environments may share them.
+	complaints []string
 	// Hints enables warnings about objects that may need a role annotation. Set it for
 	// human-readable output.
 	Hints bool
@@ -41,9 +42,6 @@ func (t *Tally) Take(result *ReviewedInput) {
 	if result.foreign {
 		t.foreign = append(t.foreign, result.Input.Name)
 	}
-	if result.chart != "" && !slices.Contains(t.charts, result.chart) {
-		t.charts = append(t.charts, result.chart)
-	}
 	for _, one := range result.overlooked {
 		switch {
 		case !t.Hints:
@@ -56,11 +54,17 @@ func (t *Tally) Take(result *ReviewedInput) {
 	t.Count(result.problems)
 }
 
+// maxComplaints bounds the problems that are compared with a new one.
+const maxComplaints = 100
+
 // Count prints problems to standard error. Any problem makes the exit code 2.
 func (t *Tally) Count(problems []error) {
 	for _, problem := range problems {
 		t.Unusable = true
-		t.App.Complain(problem)
+		if !slices.Contains(t.complaints, problem.Error()) {
+			t.complaints = append(t.complaints[max(len(t.complaints)-maxComplaints, 0):], problem.Error())
+			t.App.Complain(problem)
+		}
 	}
 }
 
@@ -78,9 +82,6 @@ func (t *Tally) Exit() error {
 		}
 		t.App.Warn(fmt.Errorf("%[1]s%[3]s was not recognized, but its variable %[2]s suggests a Kafka client; annotate client pods that have a sidecar with %[4]s: %[5]s so that they start after istio-proxy",
 			first.object, first.By, others, workload.RoleAnnotation, catalogue.Client))
-	}
-	for _, chart := range t.charts {
-		t.App.Warn(fmt.Errorf("skipped the templates of Helm chart %s; pass the output of helm template %[1]s instead", chart))
 	}
 	switch {
 	case t.Unusable:

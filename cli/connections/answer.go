@@ -26,6 +26,8 @@ type connectionJSON struct {
 	Brokers     []brokerJSON   `json:"brokers,omitempty"`
 	Assumptions []string       `json:"assumptions,omitempty"`
 	Observed    *observation   `json:"observed,omitempty"`
+	// Environment is set if the manifests have several.
+	Environment string `json:"environment,omitempty"`
 }
 
 // brokerJSON is the connection to one broker's advertised address.
@@ -60,7 +62,7 @@ func (q *options) write(all []*pipeline.Connection, observed *observation, singl
 	case q.output == "json":
 		list := app.Array{To: q.Stdout, Opening: "[", Closing: "]\n"}
 		for _, one := range all {
-			item := connectionJSON{one.From.Object, one.To, one.Answer, one.Because, one.Principal, one.Fix, nil, one.Protocol, nil, one.Assumptions, observed}
+			item := connectionJSON{one.From.Object, one.To, one.Answer, one.Because, one.Principal, one.Fix, nil, one.Protocol, nil, one.Assumptions, observed, q.environmentOf[one]}
 			for _, broker := range one.Brokers {
 				item.Brokers = append(item.Brokers, brokerJSON{broker.To, broker.Answer, broker.Because})
 			}
@@ -89,14 +91,10 @@ func (q *options) explainFirst(all []*pipeline.Connection) error {
 	if err := q.explain(all[0]); err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(q.Stdout, "\nThese are the steps from %s to %s. All connections:\n", all[0].From.Object.Name, all[0].To); err != nil {
+	if _, err := fmt.Fprintf(q.Stdout, "\nThese are the steps from %s to %s. All connections:\n", all[0].From.Object.Name, strings.TrimSuffix(all[0].To+" in "+q.environmentOf[all[0]], " in ")); err != nil {
 		return err
 	}
-	rows := make([][]string, len(all))
-	for i, one := range all {
-		rows[i] = []string{string(one.Answer), one.From.Object.String(), one.To, cmp.Or(one.Because, principalSuffix(one))}
-	}
-	return q.WriteTable(listHeader, rows)
+	return q.writeRows(all, false)
 }
 
 // principalSuffix returns "as PRINCIPAL", or "" if the principal is unknown.

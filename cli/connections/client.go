@@ -1,6 +1,7 @@
 package connections
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,23 +26,27 @@ type traced struct {
 
 // answerFor traces, probes and prints the connections of the client on the command line. What a probe
 // observes takes precedence for the exit code.
-func (q *options) answerFor(ctx context.Context, network *pipeline.Network, asked question, outcome *app.Tally) error {
-	found, err := q.trace(ctx, network, asked)
-	if err != nil {
+func (q *options) answerFor(ctx context.Context, environments []*environment, asked question, outcome *app.Tally) (err error) {
+	var found []traced
+	var all []*pipeline.Connection
+	for _, e := range environments {
+		own, failed := q.trace(ctx, e.Network, asked)
+		err = cmp.Or(err, failed) // a client need not be in every environment
+		warned := map[*pipeline.Member]bool{nil: true}
+		for _, one := range own {
+			q.settle(e, one.Connection)
+			if found, all = append(found, one), append(all, one.Connection); warned[one.member] {
+				continue
+			}
+			warned[one.member] = true
+			for _, blocked := range e.DuringRestart(ctx, one.member) {
+				q.Warn(errors.New(blocked.From.Object.Name + " cannot connect to " + blocked.To + " " + blocked.Because))
+			}
+		}
+	}
+	if len(all) == 0 {
 		return err
 	}
-	all := make([]*pipeline.Connection, len(found))
-	warned := map[*pipeline.Member]bool{nil: true}
-	for i, one := range found {
-		if all[i] = one.Connection; warned[one.member] {
-			continue
-		}
-		warned[one.member] = true
-		for _, blocked := range network.DuringRestart(ctx, one.member) {
-			q.Warn(errors.New(blocked.From.Object.Name + " cannot connect to " + blocked.To + " " + blocked.Because))
-		}
-	}
-	q.doubt(all...)
 	slices.SortStableFunc(all, func(a, b *pipeline.Connection) int { return links.Compare(a.Answer, b.Answer) })
 	var observed *observation
 	if q.probe.enabled {

@@ -24,12 +24,12 @@ type options struct {
 	connection cluster.ConnectionFlags
 	output     string
 	probe      probeOptions
-	// unrendered is set if an overlay in the files leaves every answer open.
-	unrendered string
+	// environmentOf holds the environment of each connection, which is "" if there is only one.
+	environmentOf map[*pipeline.Connection]string
 }
 
 func canConnectCommand(a *app.App) *cobra.Command {
-	q := &options{App: a}
+	q := &options{App: a, environmentOf: map[*pipeline.Connection]string{}}
 	command := &cobra.Command{
 		Use:   "can-connect [CLIENT [HOST:PORT,...]] [FILE...]",
 		Short: "Check whether a workload can reach Kafka through the mesh",
@@ -42,8 +42,9 @@ CLIENT is KIND/NAME, such as deploy/checkout or sa/checkout, NAMESPACE/NAME, or
 configuration, and the answer is yes only if all of them work. Without CLIENT,
 all connections are listed, failing ones first.
 
-The command reads the cluster, or the manifests of -f and -k. A policy that is
-not among those or in --context-file counts as absent.
+The command reads the cluster, or what the manifests of -f and -k deploy, with
+an answer for each environment. A policy that is not among those or in
+--context-file counts as absent.
 
 --probe also tests the connection from an ephemeral container, which stays in
 the spec of the client's pod until that is replaced.
@@ -73,6 +74,7 @@ Exit codes:
 	_ = command.MarkFlagFilename("filename", app.ManifestExtensions...)
 	a.KustomizeFlagFor(command, &q.files)
 	a.ReviewFlags(command)
+	a.EnvironmentFlags(command)
 	flags.Lookup("namespace").Usage = "`NAMESPACE` of the client, and of objects without one"
 	q.addProbeFlags(command)
 	a.AssumeAmbientFlag(command)
@@ -95,15 +97,37 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	if err := q.checkProbeFlags(asked); err != nil {
 		return err
 	}
-	network, problems, err := q.network(ctx)
+	environments, problems, err := q.environments(ctx)
 	if err != nil {
 		return err
 	}
 	outcome := app.Tally{App: q.App}
 	outcome.Count(problems)
 	if asked.client != "" {
-		return q.answerFor(ctx, network, asked, &outcome)
+		return q.answerFor(ctx, environments, asked, &outcome)
 	}
+	var all []*pipeline.Connection
+	for _, e := range environments {
+		own, err := q.connections(ctx, e.Network)
+		if err != nil {
+			return err
+		}
+		q.settle(e, own...)
+		all = append(all, own...)
+	}
+	if len(all) == 0 && !outcome.Unusable {
+		return errors.New("no workload names a bootstrap address or a known Service; add the missing objects with --context-file, or specify CLIENT and HOST:PORT")
+	}
+	if len(all) == 0 && q.output != "json" {
+		return outcome.Exit() // the unreadable input has been reported
+	}
+	sortConnections(all)
+	err = q.write(all, nil, false)
+	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool { return isOther(one) && one.Answer == mesh.Unknown }), &outcome, err)
+}
+
+// connections traces all that the members of a network make.
+func (q *options) connections(ctx context.Context, network *pipeline.Network) ([]*pipeline.Connection, error) {
 	for _, message := range network.Unlisted {
 		q.Warn(errors.New("connections may be missing: " + message))
 	}
@@ -114,30 +138,11 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 		}
 		connections, err := network.Connections(ctx, member)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		all = append(append(all, connections...), network.DuringRestart(ctx, member)...)
 	}
-	all = append(all, network.Entering(ctx)...)
-	if len(all) == 0 && !outcome.Unusable {
-		return errors.New("no workload names a bootstrap address or a known Service; add the missing objects with --context-file, or specify CLIENT and HOST:PORT")
-	}
-	if len(all) == 0 && q.output != "json" {
-		return outcome.Exit() // the unreadable input has been reported
-	}
-	q.doubt(all...)
-	sortConnections(all)
-	err = q.write(all, nil, false)
-	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool { return isOther(one) && one.Answer == mesh.Unknown }), &outcome, err)
-}
-
-// doubt makes answers unknown if an overlay was not applied.
-func (q *options) doubt(all ...*pipeline.Connection) {
-	for _, one := range all {
-		if q.unrendered != "" && one.Answer != mesh.Unknown {
-			one.Answer, one.Fix, one.Because = mesh.Unknown, "", q.unrendered
-		}
-	}
+	return append(all, network.Entering(ctx)...), nil
 }
 
 // exit returns err if it is set, or else the exit status. A failed connection takes precedence over
@@ -155,24 +160,4 @@ func (q *options) exit(all []*pipeline.Connection, outcome *app.Tally, err error
 		}
 	}
 	return outcome.Exit()
-}
-
-// network builds the connection graph from the cluster, or from the manifests and context files.
-func (q *options) network(ctx context.Context) (*pipeline.Network, []error, error) {
-	if len(q.files) == 0 {
-		live, settings, err := q.connection.Look(ctx, q.App)
-		if err != nil {
-			return nil, nil, err
-		}
-		network, err := live.Network(ctx, settings)
-		return network, nil, err
-	}
-	inputs := q.Inputs(q.files)
-	review, problems, err := q.Prepare(ctx, inputs)
-	if err != nil {
-		return nil, nil, err
-	}
-	q.unrendered = q.Unrendered(inputs)
-	network, unread, err := review.Network(ctx, inputs, pipeline.Whole)
-	return network, append(problems, unread...), err
 }

@@ -6,22 +6,32 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // isOther reports whether a connection is neither to Kafka nor to ZooKeeper.
 func isOther(c *pipeline.Connection) bool { return c.Protocol == links.OtherProtocol }
 
-var listHeader = []string{"ANSWER", "FROM", "TO", "REASON"}
+// writeRows prints a table of connections. With merge, those of a client that differ only in the address share a row.
+func (q *options) writeRows(all []*pipeline.Connection, merge bool) error {
+	header, rows := []string{"ANSWER", "ENV", "FROM", "TO", "REASON"}, q.rows(all, merge)
+	if !slices.ContainsFunc(rows, func(row []string) bool { return row[1] != "" }) {
+		header = slices.Delete(header, 1, 2)
+		for i := range rows {
+			rows[i] = slices.Delete(rows[i], 1, 2)
+		}
+	}
+	return q.WriteTable(header, rows)
+}
 
 // writeList prints a row for each connection to Kafka or ZooKeeper, and one line for all others.
 func (q *options) writeList(all []*pipeline.Connection) error {
-	if rows := mergeRows(slices.DeleteFunc(slices.Clone(all), isOther)); len(rows) > 0 {
-		if err := q.WriteTable(listHeader, rows); err != nil {
+	if listed := slices.DeleteFunc(slices.Clone(all), isOther); len(listed) > 0 {
+		if err := q.writeRows(listed, true); err != nil {
 			return err
 		}
 	} else if _, err := fmt.Fprintln(q.Stdout, "No connections to Kafka or ZooKeeper were found."); err != nil {
@@ -61,36 +71,43 @@ func formatAssumptions(assumptions []string) string {
 	return "assuming:\n  - " + strings.Join(assumptions, "\n  - ") + "\n"
 }
 
-// mergeRows returns one row for the connections of a client that have the same Service, port and result.
-func mergeRows(all []*pipeline.Connection) (rows [][]string) {
+// rows returns one row for the connections of a client that have the same server, port and result, in any environment.
+func (q *options) rows(all []*pipeline.Connection, merge bool) (rows [][]string) {
 	type key struct {
-		from, server verdict.Object
-		service      *document.Node
-		port         int
-		answer       mesh.Answer
-		reason       string
+		from, server, service verdict.Object
+		port                  int
+		answer                mesh.Answer
+		reason                string
 	}
-	type merged struct {
-		row       []string
-		addresses map[string]bool
-	}
+	type merged struct{ row, addresses, environments []string }
 	seen := map[key]*merged{}
 	for _, one := range all {
 		k := key{from: one.From.Object, port: one.Port, answer: one.Answer, reason: cmp.Or(one.Because, principalSuffix(one))}
-		if k.server.Name = one.To; one.Server != nil {
-			k.server, k.service = one.Server.Object, one.Hops[0].In.Root
+		if k.server.Name = one.To; one.Server != nil && merge {
+			k.server, k.service = one.Server.Object, workload.Identify(one.Hops[0].In.Root)
 		}
 		before := seen[k]
 		if before == nil {
-			before = &merged{[]string{string(one.Answer), one.From.Object.String(), one.To, k.reason}, map[string]bool{}}
+			before = &merged{row: []string{string(one.Answer), "", one.From.Object.String(), one.To, k.reason}}
 			seen[k], rows = before, append(rows, before.row)
 		}
-		if before.addresses[one.To] = true; len(before.addresses) > 1 {
-			first, _, _ := strings.Cut(before.row[2], " ")
-			before.row[2] = fmt.Sprintf("%s (+%d)", first, len(before.addresses)-1)
+		if !slices.Contains(before.addresses, one.To) {
+			before.addresses = append(before.addresses, one.To)
 		}
+		if name := q.environmentOf[one]; !slices.Contains(before.environments, name) {
+			before.environments = append(before.environments, name)
+		}
+		before.row[1], before.row[3] = abridge(before.environments, 3), abridge(before.addresses, 1)
 	}
 	return rows
+}
+
+// abridge joins the first names, and counts the others.
+func abridge(names []string, shown int) string {
+	if len(names) <= shown {
+		return strings.Join(names, ",")
+	}
+	return fmt.Sprintf("%s (+%d)", strings.Join(names[:shown], ","), len(names)-shown)
 }
 
 // summarizeOthers counts the other connections, and names the first that fails.

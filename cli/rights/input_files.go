@@ -21,7 +21,17 @@ import (
 func (r *aclOptions) readFiles(ctx context.Context, names []string, all *inventory.Set) (manifests []*app.Input, problems []error) {
 	files := map[string]*document.File{}
 	all.Inventory.Tree.Files = files
-	for _, in := range r.Inputs(names) {
+	r.ForgetUnread()
+	inputs, err := r.Deployment(ctx, names)
+	if err != nil {
+		return nil, []error{err}
+	}
+	for _, item := range r.Unread().All() {
+		if item.Access || item.Workloads && len(item.Files) > 0 {
+			all.Uncertain = append(all.Uncertain, aclsource.Uncertain{ACLs: inventory.AnyACLs(), Why: errors.New(item.String())})
+		}
+	}
+	for _, in := range inputs {
 		file, err := r.Read(ctx, in)
 		if err != nil {
 			problems = append(problems, err)
@@ -49,19 +59,7 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *invento
 		}
 		all.Declared = true
 	}
-	others, links := r.FilesBelow(names, mayDefineACLs)
-	for _, link := range links {
-		if !slices.ContainsFunc(names, func(name string) bool { return filepath.Clean(name) == link }) {
-			all.Doubts = append(all.Doubts, fmt.Errorf("%s: a link to a directory is not followed; name it too, or skip it with --exclude", link))
-		}
-	}
-	packed, _ := r.FilesBelow(names, app.PacksManifests)
-	for _, name := range packed {
-		if files[filepath.Clean(name)] == nil {
-			why := fmt.Errorf("%s: an archive or compressed manifest in a directory is not read; unpack it, or skip it with --exclude", name)
-			all.Uncertain = append(all.Uncertain, aclsource.Uncertain{ACLs: inventory.AnyACLs(), Why: why})
-		}
-	}
+	others, _ := r.FilesBelow(names, mayDefineACLs)
 	for _, name := range others {
 		if files[filepath.Clean(name)] == nil {
 			problems = append(problems, r.readBeside(ctx, name, all))

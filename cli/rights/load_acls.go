@@ -76,6 +76,7 @@ func (r *aclOptions) clusterFlags(command *cobra.Command) {
 	flags.StringVarP(&r.Namespace, "namespace", "n", "", "`NAMESPACE` for objects that do not specify one")
 	flags.StringVar(&r.TrustDomain, "trust-domain", "", "mesh trust `DOMAIN` of the service accounts in RoleBindings (default: that of the brokers, or cluster.local)")
 	r.ExcludeFlag(command)
+	r.EnvironmentFlags(command)
 }
 
 // printWarnings prints the unknown settings that may allow more than the ACLs do.

@@ -63,6 +63,7 @@ Exit codes:
 	_ = command.MarkFlagFilename("filename", app.ManifestExtensions...)
 	a.KustomizeFlagFor(command, &p.files)
 	a.ReviewFlags(command)
+	a.EnvironmentFlags(command)
 	command.Flags().Lookup("namespace").Usage = "`NAMESPACE` of the client, and of objects without one"
 	cluster.Flags(command, &p.connection.Cluster)
 	command.Flags().Var(&p.to, "to", "broker `HOST:PORT`, as the client would configure it")

@@ -54,7 +54,10 @@ func (p *principalOptions) load(ctx context.Context, inv *inventory.Inventory, a
 	files, wanted := p.split(arguments)
 	preferred := ""
 	if len(files) > 0 || len(wanted) > 0 && len(p.ContextFiles) > 0 {
-		problems, err = readInventory(ctx, inv, p.App, p.Inputs(files))
+		var inputs []*app.Input
+		if inputs, err = p.Deployment(ctx, files); err == nil {
+			problems, err = readInventory(ctx, inv, p.App, inputs)
+		}
 	} else {
 		preferred, err = p.connection.Cluster.Namespace(), p.loadRunning(ctx, inv, wanted)
 	}

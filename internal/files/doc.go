@@ -2,7 +2,7 @@
 //
 //   - input opens every file that Sluice reads: it decompresses, decodes and bounds it.
 //   - fileargs turns the values of -f and -k into arguments, in the order of the command line.
-//   - kustomize renders -k as kubectl does, and traces the result to its source lines.
-//   - overlay tells patches from manifests without rendering.
+//   - kustomize and helm render with those tools' libraries, and trace the result to its source lines.
+//   - overlay tells patches from manifests, and overlays from bases, without rendering.
 //   - atomicfile replaces a file, so that an interrupted write leaves the old content.
 package files

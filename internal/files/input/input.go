@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 )
 
 // Content is the decompressed content of an input, in its original encoding.
@@ -87,4 +88,10 @@ func withoutPath(err error) error {
 		return path.Err
 	}
 	return err
+}
+
+// IsWithin reports whether a path is another one, or below it. Both are absolute, or both relative.
+func IsWithin(path, other string) bool {
+	below, err := filepath.Rel(other, path)
+	return err == nil && filepath.IsLocal(below)
 }

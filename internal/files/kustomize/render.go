@@ -24,46 +24,59 @@ import (
 // building serializes builds, because kustomize keeps the OpenAPI schema in a global variable.
 var building sync.Mutex
 
-// Render builds the kustomization in the given file. limit bounds the size of all files that it reads,
-// and of the result. Positions in the result refer to the source files, whose paths it also returns.
+// Render builds the kustomization in the given file with kubectl's options: no plugins, no Helm, and no
+// files outside a kustomization's directory. limit bounds the size of all files that it reads, and of the
+// result. Positions in the result refer to the source files, whose paths it also returns.
 func Render(kustomization string, limit int) (rendered *document.File, sources []string, err error) {
-	directory := filepath.Dir(kustomization)
-	root, _, err := filesys.MakeFsOnDisk().CleanedAbs(directory)
+	built, err := Build(disk{filesys.MakeFsOnDisk(), limit}, kustomization, limit, types.LoadRestrictionsRootOnly)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, explain(err, filepath.Dir(kustomization))
 	}
-	files := &recorder{FileSystem: filesys.MakeFsOnDisk(), top: root.Join(filepath.Base(kustomization)), left: limit, limit: limit}
-	objects, err := build(files, root.String())
+	for _, file := range built.Read {
+		sources = append(sources, file.Name)
+	}
+	return Trace(kustomization, built.Text, built.Origins, func() []*document.File { return built.Read }), sources, nil
+}
+
+// Built is the result of a build. Its paths have no symbolic links.
+type Built struct {
+	Text []byte
+	// Origins holds the file of each object, or "" if it is not known.
+	Origins []string
+	// Read holds the files of the build, in the order in which they were read.
+	Read []*document.File
+}
+
+// Build runs kustomize on a file system.
+func Build(from filesys.FileSystem, kustomization string, limit int, restrictions types.LoadRestrictions) (built Built, err error) {
+	root, _, err := from.CleanedAbs(filepath.Dir(kustomization))
+	if err != nil {
+		return built, err
+	}
+	files := &recorder{FileSystem: from, top: root.Join(filepath.Base(kustomization)), left: limit, limit: limit}
+	objects, err := build(files, root.String(), restrictions)
 	if err = cmp.Or(files.failed, err); err != nil {
-		return nil, nil, explain(err, directory)
+		return built, err
 	}
-	trace := &tracer{kustomization: kustomization, directory: directory, root: root.String(), read: files.read}
 	for _, object := range objects.Resources() {
 		path := ""
 		if origin, err := object.GetOrigin(); err == nil && origin != nil && origin.Repo == "" {
 			path = root.Join(origin.Path + origin.ConfiguredIn)
 		}
-		trace.origins = append(trace.origins, path)
+		built.Origins = append(built.Origins, path)
 	}
 	if files.addedOrigins {
 		err = objects.RemoveOriginAnnotations()
 	}
 	text, marshalErr := objects.AsYaml()
-	if err := errors.Join(err, marshalErr); err != nil {
-		return nil, nil, err
-	}
 	if len(text) > limit {
-		return nil, nil, fmt.Errorf("the rendered manifests: %w", &input.SizeError{Limit: limit})
+		err = fmt.Errorf("the rendered manifests: %w", &input.SizeError{Limit: limit})
 	}
-	trace.rendered = document.NewFile(kustomization, text)
-	for _, file := range files.read {
-		sources = append(sources, file.Name)
-	}
-	return document.NewGenerated(kustomization, text, trace.source), sources, nil
+	built.Text, built.Read = text, files.read
+	return built, errors.Join(err, marshalErr)
 }
 
-// build uses kubectl's options: no plugins, no Helm, and no files outside a kustomization's directory.
-func build(files filesys.FileSystem, directory string) (objects resmap.ResMap, err error) {
+func build(files filesys.FileSystem, directory string, restrictions types.LoadRestrictions) (objects resmap.ResMap, err error) {
 	building.Lock()
 	defer building.Unlock()
 	defer func() {
@@ -72,8 +85,30 @@ func build(files filesys.FileSystem, directory string) (objects resmap.ResMap, e
 		}
 	}()
 	options := krusty.MakeDefaultOptions()
-	options.Reorder = krusty.ReorderOptionUnspecified
+	options.Reorder, options.LoadRestrictions = krusty.ReorderOptionUnspecified, restrictions
 	return krusty.MakeKustomizer(options).Run(files, directory)
+}
+
+// disk reads files of a bounded size.
+type disk struct {
+	filesys.FileSystem
+	limit int
+}
+
+func (d disk) ReadFile(path string) ([]byte, error) { return ReadFile(path, d.limit) }
+
+// ReadFile reads a file as kustomize does, without decompressing it.
+func ReadFile(path string, limit int) ([]byte, error) {
+	file, err := input.Open(path)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	defer func() { _ = file.Close() }()
+	data, err := input.ReadBytes(file, limit)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return data, nil
 }
 
 // explain adds the way out if the build needs an option that kubectl apply -k does not have.
@@ -104,17 +139,13 @@ type recorder struct {
 }
 
 func (r *recorder) ReadFile(path string) ([]byte, error) {
-	file, err := input.Open(path)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	defer func() { _ = file.Close() }()
-	data, err := input.ReadBytes(file, r.left)
-	if _, large := errors.AsType[*input.SizeError](err); large {
+	data, err := r.FileSystem.ReadFile(path)
+	if _, large := errors.AsType[*input.SizeError](err); large || len(data) > r.left {
 		r.failed = fmt.Errorf("the files that it includes exceed the limit of %d MiB", r.limit>>20)
+		return nil, r.failed
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+		return nil, err
 	}
 	r.left -= len(data)
 	source := document.NewFile(path, data)

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 
+	"sigs.k8s.io/kustomize/kyaml/filesys"
+
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
 )
@@ -22,7 +24,7 @@ type tracer struct {
 	kustomization, directory, root string
 	rendered                       *document.File
 	// read holds the files of the build by real path, in the order in which they were read.
-	read []*document.File
+	read func() []*document.File
 	// origins holds the real path of each rendered object's file, or "" if it is not known.
 	origins []string
 
@@ -33,6 +35,15 @@ type tracer struct {
 	byFile  map[string][]written
 	patches []written
 	others  []*document.File
+}
+
+// Trace returns the text of a build as a file whose positions refer to its sources. read is called when the
+// first position is needed.
+func Trace(kustomization string, text []byte, origins []string, read func() []*document.File) *document.File {
+	directory := filepath.Dir(kustomization)
+	root, _, _ := filesys.MakeFsOnDisk().CleanedAbs(directory)
+	t := &tracer{kustomization: kustomization, directory: directory, root: root.String(), read: read, origins: origins, rendered: document.NewFile(kustomization, text)}
+	return document.NewGenerated(kustomization, text, t.source)
 }
 
 // written is a node in a source file.
@@ -53,8 +64,8 @@ type traced struct {
 
 func (t *tracer) index() {
 	t.byFile = map[string][]written{}
-	isPatch := map[string]bool{}
-	for _, file := range t.read {
+	isPatch, read := map[string]bool{}, t.read()
+	for _, file := range read {
 		if overlay.IsKustomization(file.Name) {
 			for _, patch := range overlay.Parse(file).Patches {
 				isPatch[patch] = true
@@ -62,7 +73,7 @@ func (t *tracer) index() {
 		}
 	}
 	var kustomizations []*document.File
-	for _, file := range slices.Backward(t.read) {
+	for _, file := range slices.Backward(read) {
 		_, known := t.byFile[file.Name]
 		switch {
 		case known:

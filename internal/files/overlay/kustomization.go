@@ -37,9 +37,8 @@ type Kustomization struct {
 	// Patches are the files with patches. Configs are the files that configure the build, such as its
 	// transformers.
 	Patches, Configs []string
-	// Opaque names the first change that is not a strategic merge patch in a file, and that may affect
-	// a connection. It is empty if there is none.
-	Opaque string
+	// Inputs are the files that its generators read.
+	Inputs []string
 	// Transforms is true if it changes or generates objects.
 	Transforms bool
 	// Component is true if it can only be built as a part of another.
@@ -78,46 +77,29 @@ func get(mapping *document.Node, key string) *document.Node {
 func (k *Kustomization) addField(field *document.Node) {
 	k.add(&k.Configs, get(field, "path").Text()) // openapi
 	for _, item := range field.Items() {
-		entry, opaque := item.Text()+get(item, "path").Text(), false
+		entry := item.Text() + get(item, "path").Text()
 		switch strings.ToLower(field.Key) {
 		case "resources", "bases", "components":
 			k.add(&k.Resources, entry)
 		case "patches", "patchesstrategicmerge", "patchesjson6902":
 			k.add(&k.Patches, entry)
-			if target := get(item, "target"); target != nil {
-				opaque = AffectsConnections(get(target, "kind").Text())
-			} else if text := item.Text() + get(item, "patch").Text(); strings.Contains(text, ":") {
-				opaque = patchesConnections(text)
+		case "transformers", "generators", "replacements", "validators", "configurations", "crds":
+			k.add(&k.Configs, entry)
+		case "configmapgenerator", "secretgenerator", "helmcharts":
+			for _, file := range slices.Concat(get(item, "files").Items(), get(item, "envs").Items(), []*document.Node{get(item, "valuesFile")}) {
+				k.add(&k.Inputs, file.Text()[strings.IndexByte(file.Text(), '=')+1:])
 			}
-		case "transformers", "generators", "replacements":
-			k.add(&k.Configs, entry)
-			opaque = true
-		case "validators", "configurations", "crds":
-			k.add(&k.Configs, entry)
-		case "helmcharts", "vars":
-			opaque = true
-		case "configmapgenerator":
-			opaque = get(item, "behavior") != nil
-		}
-		if opaque && k.Opaque == "" {
-			k.Opaque = field.Key
 		}
 	}
 }
 
-// unrelatedKinds are often patched, and have no part in a connection.
-var unrelatedKinds = []string{"HorizontalPodAutoscaler", "PodDisruptionBudget", "PersistentVolumeClaim", "Ingress", "ServiceMonitor", "PodMonitor", "PrometheusRule"}
-
-// AffectsConnections reports whether a patch for a kind could change whether a connection succeeds.
-func AffectsConnections(kind string) bool { return !slices.Contains(unrelatedKinds, kind) }
-
-func patchesConnections(inline string) bool {
-	for doc, err := range document.Read(document.NewFile("", []byte(inline))) {
-		if err != nil || AffectsConnections(doc.Root.Get("kind").Text()) {
-			return true
-		}
+// IsRemote reports whether an entry of the kustomization in a directory is a URL.
+func IsRemote(directory, entry string) bool {
+	host, _, hasPath := strings.Cut(entry, "/")
+	if _, err := os.Lstat(filepath.Join(directory, host)); err == nil || !hasPath {
+		return false
 	}
-	return false
+	return strings.ContainsAny(host, ".:@")
 }
 
 // AddTransformers adds the patch files that one of its Configs refers to.

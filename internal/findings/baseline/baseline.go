@@ -22,6 +22,33 @@ type Baseline struct {
 	items map[scope][]keyedItem
 	// older holds the entries of versions that did not record what a finding is about.
 	older map[scope][]*oldEntry
+	// Unrendered is true for the report of a version that read directories without rendering them.
+	Unrendered bool
+}
+
+// Occurrence is a finding in one environment.
+type Occurrence struct {
+	Name   string         `json:"name"`
+	Object verdict.Object `json:"object"`
+	About  verdict.About  `json:"about,omitempty"`
+}
+
+// Entry is a finding in a report. Environments is set if the run had several.
+type Entry struct {
+	verdict.Finding
+	Environments []Occurrence `json:"environments,omitempty"`
+}
+
+// in returns the finding as it is in an environment, or nil. All of them apply to an input without environments.
+func (e *Entry) in(environment string) *verdict.Finding {
+	at := slices.IndexFunc(e.Environments, func(one Occurrence) bool { return one.Name == environment })
+	switch {
+	case at >= 0:
+		e.Object, e.About = e.Environments[at].Object, e.Environments[at].About
+	case environment != "" && len(e.Environments) > 0:
+		return nil
+	}
+	return &e.Finding
 }
 
 // scope is a rule and an object, in any version of its API.
@@ -75,9 +102,13 @@ func (l level) compare(other level) int {
 }
 
 // Parse reads a report of `sluice check -o json`, from any version.
-func Parse(data []byte) (*Baseline, error) {
+func Parse(data []byte) (*Baseline, error) { return ParseFor(data, "") }
+
+// ParseFor is like Parse, but omits the findings of other environments, which must not hide one in this.
+func ParseFor(data []byte, environment string) (*Baseline, error) {
 	var report struct {
-		Findings *[]verdict.Finding `json:"findings"`
+		Findings *[]Entry        `json:"findings"`
+		Unread   json.RawMessage `json:"unread"`
 	}
 	if err := json.Unmarshal(data, &report); err != nil {
 		return nil, err
@@ -85,9 +116,13 @@ func Parse(data []byte) (*Baseline, error) {
 	if report.Findings == nil {
 		return nil, errors.New("the findings field is missing")
 	}
-	b := &Baseline{map[itemKey][]level{}, map[scope][]keyedItem{}, map[scope][]*oldEntry{}}
+	b := &Baseline{map[itemKey][]level{}, map[scope][]keyedItem{}, map[scope][]*oldEntry{}, report.Unread == nil}
 	for i := range *report.Findings {
-		if err := b.add(&(*report.Findings)[i]); err != nil {
+		finding := (*report.Findings)[i].in(environment)
+		if finding == nil {
+			continue
+		}
+		if err := b.add(finding); err != nil {
 			return nil, fmt.Errorf("finding %d %w", i+1, err)
 		}
 	}

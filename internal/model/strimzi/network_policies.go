@@ -9,6 +9,15 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
+// policyVariable turns the generation of NetworkPolicies off if it is false.
+const policyVariable = "STRIMZI_NETWORK_POLICY_GENERATION"
+
+// InferredAnnotation marks a policy that is in no manifest. Its value is the assumption that it rests on.
+const (
+	InferredAnnotation = "sluice.dev/inferred"
+	inference          = "Strimzi generates NetworkPolicies; its Helm value generateNetworkPolicy or " + policyVariable + " turns that off"
+)
+
 // NetworkPolicies returns the policies that the operator creates for the Kafka nodes and ZooKeeper
 // servers, without the rules for metrics and JMX. It returns none if a visible operator has turned
 // that off.
@@ -17,7 +26,7 @@ import (
 // of strimzi/strimzi-kafka-operator.
 func (m *Model) NetworkPolicies(ctx context.Context, around surroundings.Surroundings) (all []surroundings.Object) {
 	if len(m.Nodes()) == 0 || slices.ContainsFunc(Operators(ctx, around, m.Object.Namespace), func(o Operator) bool {
-		value, _ := o.variable("STRIMZI_NETWORK_POLICY_GENERATION")
+		value, _ := o.variable(policyVariable)
 		return strings.EqualFold(value, "false")
 	}) {
 		return nil
@@ -57,7 +66,8 @@ func ingressRule(port int, peers ...*document.Node) *document.Node {
 }
 
 func (m *Model) networkPolicy(component Component, rules ...*document.Node) surroundings.Object {
-	metadata := document.View(text("name", m.Object.Name+"-network-policy-"+string(component)), text("namespace", m.Object.Namespace))
+	metadata := document.View(text("name", m.Object.Name+"-network-policy-"+string(component)), text("namespace", m.Object.Namespace),
+		document.View(text(InferredAnnotation, inference)).WithKey("annotations"))
 	spec := document.View(selectorOf("podSelector", m.Selector(component).Entries()...), listOf("ingress", rules...))
 	return surroundings.Object{Root: document.View(text("apiVersion", "networking.k8s.io/v1"), text("kind", "NetworkPolicy"), metadata.WithKey("metadata"), spec.WithKey("spec"))}
 }

@@ -1,0 +1,95 @@
+package connections
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// environment is the connection graph of the cluster, or of one environment of the manifests.
+type environment struct {
+	*pipeline.Network
+	// name is empty if there is no other.
+	name          string
+	unread        []unread.Item
+	rootNamespace string
+}
+
+// environments builds the connection graphs. It also returns the errors for inputs that could not be read.
+func (q *options) environments(ctx context.Context) (all []*environment, problems []error, err error) {
+	if len(q.files) == 0 {
+		live, settings, err := q.connection.Look(ctx, q.App)
+		if err != nil {
+			return nil, nil, err
+		}
+		network, err := live.Network(ctx, settings)
+		return []*environment{{Network: network}}, nil, err
+	}
+	found, err := q.Environments(ctx, q.Inputs(q.files), nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	deployed := app.Deployed(found)
+	if len(deployed) < len(found) {
+		q.Warn(errors.New("the manifests that kustomizations, Flux or Argo CD leave out count as not deployed; --env unlisted includes them"))
+	}
+	q.Use(deployed...)
+	for _, one := range deployed {
+		inputs := one.Inputs()
+		review, invalid, err := q.Prepare(ctx, inputs)
+		if err != nil {
+			return nil, nil, err
+		}
+		network, unreadable, err := review.Network(ctx, inputs, pipeline.Whole)
+		if err != nil {
+			return nil, nil, err
+		}
+		e := &environment{Network: network, unread: review.Unread(), rootNamespace: review.Settings.Mesh.RootNamespace}
+		if len(deployed) > 1 {
+			e.name = one.Name
+		}
+		all, problems = append(all, e), slices.Concat(problems, invalid, unreadable)
+	}
+	return all, problems, nil
+}
+
+// beyondPolicies are the failures that no added policy can repair.
+var beyondPolicies = []verdict.Code{verdict.LinkNoPort, verdict.LinkNotListening, verdict.LinkReserved}
+
+// settle records the environment of connections, and makes those unknown that unread input could change.
+func (q *options) settle(e *environment, all ...*pipeline.Connection) {
+	for _, c := range all {
+		q.environmentOf[c] = e.name
+		if c.Answer == mesh.Unknown {
+			continue
+		}
+		namespaces, involved := []string{e.rootNamespace}, []surroundings.Object{c.From.In}
+		if c.From.Pod != nil {
+			namespaces = append(namespaces, c.From.Object.Namespace)
+		}
+		if c.Server != nil {
+			namespaces, involved = append(namespaces, c.Server.Object.Namespace), append(involved, c.Server.In)
+		}
+		for _, step := range c.Hops {
+			involved = append(involved, step.In)
+		}
+		failed := objects.Ending(c.Connection)
+		item := unread.First(e.unread, func(scope *unread.Scope) bool {
+			return scope.HasPoliciesFor(namespaces...) && (failed == nil || !slices.Contains(beyondPolicies, failed.Code)) ||
+				slices.ContainsFunc(involved, func(one surroundings.Object) bool {
+					return one.Document != nil && slices.Contains(scope.Files, one.Document.File.Name)
+				})
+		})
+		if item != nil {
+			c.Answer, c.Fix, c.Because = mesh.Unknown, "", item.String()
+		}
+	}
+}

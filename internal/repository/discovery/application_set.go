@@ -1,0 +1,211 @@
+package discovery
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"maps"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/repository/sandbox"
+)
+
+// parameters are those of one generated Application.
+type parameters = map[string]any
+
+// applicationSet returns the parts of the Applications that an ApplicationSet generates.
+func (d *discovery) applicationSet(ctx context.Context, c *declaration) (parts []*Part) {
+	template := c.At("spec", "template")
+	list := func(problem string) {
+		p := d.declared(d.missing(c, ""), c)
+		d.note(p, c.at, fmt.Sprintf("the Applications of %s are not known: %s", c, problem), "pass the output of argocd appset generate", unread.Scope{Undecided: true})
+		parts = append(parts, p)
+	}
+	if template == nil || c.At("spec", "templatePatch") != nil {
+		list("it has a templatePatch, or no template")
+		return parts
+	}
+	for _, generator := range c.At("spec", "generators").Items() {
+		all, err := d.generate(ctx, c, generator)
+		var applications []*document.Node
+		if err == nil {
+			applications, err = d.fill(ctx, c, template, all)
+		}
+		if err != nil {
+			list(d.shorten(err.Error()))
+		}
+		for _, root := range applications {
+			root = document.View(append(slices.Clone(root.Entries()), document.NewString("Application").WithKey("kind"))...)
+			parts = append(parts, d.application(&declaration{object{root, c.in, c.doc}, c.at})...)
+		}
+	}
+	return parts
+}
+
+// generate returns the parameters of the generators that need no cluster.
+func (d *discovery) generate(ctx context.Context, c *declaration, generator *document.Node) (all []parameters, err error) {
+	for _, kind := range generator.Entries() {
+		switch {
+		case kind.Key == "selector", kind.Get("elementsYaml") != nil, len(kind.At("template", "spec", "source").Entries()) > 0:
+			return nil, fmt.Errorf("a generator has a selector, elementsYaml or a template")
+		case kind.Key == "list":
+			decode(kind.Get("elements"), &all)
+		case kind.Key == "git":
+			all, err = d.generateFromGit(c, kind)
+		case kind.Key == "matrix" && len(kind.Get("generators").Items()) == 2:
+			all, err = d.generateMatrix(ctx, c, kind.Get("generators").Items())
+		default:
+			return nil, fmt.Errorf("the %s generator is not evaluated", kind.Key)
+		}
+	}
+	if len(all) > maxParts {
+		return nil, fmt.Errorf("there are more than %d", maxParts)
+	}
+	return all, err
+}
+
+// generateMatrix combines two generators. The second may use the parameters of the first.
+func (d *discovery) generateMatrix(ctx context.Context, c *declaration, generators []*document.Node) (all []parameters, err error) {
+	outer, err := d.generate(ctx, c, generators[0])
+	if err != nil {
+		return nil, err
+	}
+	seconds, err := d.fill(ctx, c, generators[1], outer)
+	for i := 0; i < len(seconds) && err == nil && len(all) <= maxParts; i++ {
+		var inner []parameters
+		inner, err = d.generate(ctx, c, seconds[i])
+		for _, one := range inner {
+			combined := parameters{}
+			maps.Copy(combined, one)
+			maps.Copy(combined, outer[i])
+			all = append(all, combined)
+		}
+	}
+	return all, err
+}
+
+func (d *discovery) generateFromGit(c *declaration, git *document.Node) (all []parameters, err error) {
+	url, entries := git.Get("repoURL").Text(), slices.Concat(git.Get("directories").Items(), git.Get("files").Items())
+	wantsFiles := len(git.Get("files").Items()) > 0
+	var root, fixed string
+	for _, entry := range entries {
+		fixed = path.Dir(entry.Get("path").Text()[:strings.IndexAny(entry.Get("path").Text()+"*", "*?[{")] + "x")
+		if found := d.locate(c, url, fixed); found != "" {
+			root = filepath.Clean(strings.TrimSuffix(found, filepath.FromSlash("/"+fixed)))
+			break
+		}
+	}
+	if root == "" {
+		return nil, fmt.Errorf("%s was not read", path.Join(sandbox.BareURL(url), fixed))
+	}
+	selected := func(below string, exclude bool) bool {
+		return slices.ContainsFunc(entries, func(entry *document.Node) bool {
+			pattern := path.Clean(entry.Get("path").Text())
+			return entry.Get("exclude").IsTrue() == exclude && (matches(pattern, below, '/') || wantsFiles && matches(pattern, below))
+		})
+	}
+	err = filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() && name != root && strings.HasPrefix(entry.Name(), ".") {
+			return cmp.Or(err, fs.SkipDir)
+		}
+		below, _ := filepath.Rel(root, name)
+		if below = filepath.ToSlash(below); name == root || entry.IsDir() == wantsFiles || !selected(below, false) || selected(below, true) {
+			return nil
+		}
+		found := parameters{}
+		if wantsFiles {
+			if err := yaml.Unmarshal(d.file(name).Data, &found); err != nil || found == nil {
+				return fmt.Errorf("%s does not hold one set of parameters", below)
+			}
+			below = path.Dir(below)
+		}
+		about := parameters{"path": below, "basename": path.Base(below), "basenameNormalized": sandbox.Normalize(path.Base(below)), "segments": strings.Split(below, "/")}
+		about["filename"], about["filenameNormalized"] = entry.Name(), sandbox.Normalize(entry.Name())
+		var values parameters
+		decode(git.Get("values"), &values)
+		if found["values"] = values; git.Get("pathParamPrefix") == nil {
+			found["path"] = about
+		} else {
+			found[git.Get("pathParamPrefix").Text()] = parameters{"path": about}
+		}
+		all = append(all, found)
+		return nil
+	})
+	return all, err
+}
+
+var placeholder = regexp.MustCompile(`\{\{\s*([^{}]*?)\s*\}\}`)
+
+// fill returns a copy of a template for each set of parameters.
+func (d *discovery) fill(ctx context.Context, c *declaration, template *document.Node, all []parameters) (filled []*document.Node, err error) {
+	var texts, expanded []string
+	for _, node := range templated(template) {
+		texts = append(texts, node.Value)
+	}
+	if c.At("spec", "goTemplate").IsTrue() && len(texts) > 0 {
+		result := d.do(ctx, sandbox.Job{Templates: &sandbox.Templates{Texts: texts, Parameters: all}})
+		if expanded = result.Expanded; result.Error != "" {
+			return nil, fmt.Errorf("its template: %s", result.Error)
+		}
+	} else {
+		for _, one := range all {
+			flat := map[string]string{}
+			flatten(flat, "", one)
+			for _, text := range texts {
+				expanded = append(expanded, placeholder.ReplaceAllStringFunc(text, func(found string) string {
+					if value, ok := flat[placeholder.FindStringSubmatch(found)[1]]; ok {
+						return value
+					}
+					return found
+				}))
+			}
+		}
+	}
+	for range all {
+		root := template.Clone()
+		for _, node := range templated(root) {
+			node.Value, expanded = expanded[0], expanded[1:]
+		}
+		filled = append(filled, root)
+	}
+	return filled, nil
+}
+
+// templated returns the strings in a tree that have placeholders.
+func templated(node *document.Node) (all []*document.Node) {
+	if node.Kind == document.String && strings.Contains(node.Value, "{{") {
+		return []*document.Node{node}
+	}
+	for _, child := range node.Children {
+		all = append(all, templated(child)...)
+	}
+	return all
+}
+
+// flatten names parameters as an ApplicationSet without goTemplate does: path, path.basename and path[0].
+func flatten(into map[string]string, name string, value any) {
+	switch value := value.(type) {
+	case parameters:
+		for key, inner := range value {
+			flatten(into, strings.TrimPrefix(name+"."+key, "."), inner)
+		}
+		if segments, isPath := value["segments"].([]string); isPath {
+			into[name] = strings.Join(segments, "/")
+			for i, segment := range segments {
+				into[name+"["+strconv.Itoa(i)+"]"] = segment
+			}
+		}
+	default:
+		into[name] = fmt.Sprint(value)
+	}
+}

@@ -1,0 +1,223 @@
+package discovery
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/helm"
+	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/files/kustomize"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/repository/sandbox"
+)
+
+// maxRendered bounds the size of all rendered manifests.
+const maxRendered = 256 << 20
+
+// renderAll runs the jobs of parts in parallel. Equal jobs run once.
+func (d *discovery) renderAll(ctx context.Context, parts []*Part) {
+	var running sync.WaitGroup
+	for _, p := range parts {
+		if p.job == nil {
+			continue
+		}
+		key, _ := json.Marshal([]any{p.job, p.postRender})
+		if p.key = string(key); d.results[p.key] == nil {
+			result := &sandbox.Result{}
+			d.results[p.key] = result
+			running.Go(func() {
+				*result = *d.render(ctx, p)
+				d.Progress()
+			})
+		}
+	}
+	running.Wait()
+	for _, p := range parts {
+		if p.job != nil {
+			d.accept(p, d.results[p.key])
+		}
+	}
+}
+
+func (d *discovery) do(ctx context.Context, job sandbox.Job) *sandbox.Result {
+	if d.rendered.Load() > maxRendered {
+		return &sandbox.Result{Error: fmt.Sprintf("the rendered manifests of this run exceed %d MiB", maxRendered>>20)}
+	}
+	job.Roots, job.Copies, job.Contents = d.job.Roots, d.job.Copies, d.job.Contents
+	result := d.pool.Do(ctx, &job)
+	d.rendered.Add(int64(len(result.Text)))
+	return result
+}
+
+func (d *discovery) render(ctx context.Context, p *Part) *sandbox.Result {
+	result := d.do(ctx, *p.job)
+	for _, step := range p.postRender {
+		if result.Error != "" || len(result.Text) == 0 {
+			break
+		}
+		step := *step
+		step.Manifests, step.Edits.Resources = result.Text, []string{sandbox.Inline}
+		patched := d.do(ctx, sandbox.Job{Kustomization: &step})
+		result.Text, result.Origins, result.Error = patched.Text, nil, patched.Error
+	}
+	return result
+}
+
+// accept gives a part the result of its job.
+func (d *discovery) accept(p *Part, result *sandbox.Result) {
+	p.uses = append(p.uses, result.Read...)
+	for _, file := range p.uses {
+		p.Sources = append(p.Sources, d.display(file))
+	}
+	for _, omitted := range result.Omitted {
+		d.omit(p, d.positionOf(omitted), omitted, true)
+	}
+	if result.Error != "" {
+		d.fail(p, result.Error)
+		return
+	}
+	p.text, p.origins = result.Text, result.Origins
+	d.dropExcluded(p)
+	if p.Kind == Chart && emptyImage.Match(p.text) {
+		d.note(p, document.Position{File: d.display(p.path)}, "the chart renders a container without an image, so it is installed with values that are not in the input",
+			"pass the output of helm template with those", unread.Scope{Undecided: true})
+	}
+	name := d.display(p.path)
+	read := sync.OnceValue(func() (all []*document.File) {
+		for _, file := range result.Read {
+			all = append(all, d.file(file))
+		}
+		return all
+	})
+	p.Rendered = func() *document.File {
+		if p.Kind != Chart {
+			return kustomize.Trace(name, p.text, p.origins, read)
+		}
+		var templates []string
+		for _, origin := range p.origins {
+			templates = append(templates, d.display(origin))
+		}
+		return helm.Trace(name, p.text, templates, append(slices.Clip(p.values), p.inline), func(name string) []byte { return d.file(resolved(name)).Data })
+	}
+}
+
+var emptyImage = regexp.MustCompile(`(?m)^[ -]+image: *(null|["']?:?["']?) *\n *(\n *)*(-|env|name|ports|imagePullPolicy|resources|command|args)\b`)
+
+// separator is between the objects that kustomize or Helm print.
+var separator = []byte("\n---\n")
+
+// dropExcluded removes the objects that come from excluded files.
+func (d *discovery) dropExcluded(p *Part) {
+	excluded := func(origin string) bool { return origin != "" && d.Excluded(d.display(origin)) }
+	objects := bytes.Split(bytes.TrimPrefix(p.text, separator[1:]), separator)
+	if len(objects) != len(p.origins) || !slices.ContainsFunc(p.origins, excluded) {
+		return
+	}
+	var text []byte
+	for i, origin := range p.origins {
+		if !excluded(origin) {
+			text = slices.Concat(text, separator[1:], objects[i], separator[:1])
+		}
+	}
+	p.text, p.origins = text, slices.DeleteFunc(slices.Clone(p.origins), excluded)
+}
+
+// fail lists a part that could not be rendered. Its complete manifests are still checked, as they are written.
+func (d *discovery) fail(p *Part, reason string) {
+	var text []byte
+	remedy := "correct it, or skip it with --exclude"
+	if p.Kind == Chart {
+		chart := filepath.Dir(p.path)
+		values, _ := json.Marshal(p.job.Chart.Values)
+		text, remedy = append(d.chartText(chart), values...), "pass the output of helm template with the values that it needs, or skip it with --exclude"
+	} else {
+		for _, file := range p.uses {
+			text = append(append(text, d.file(file).Data...), '\n')
+		}
+	}
+	scope := unread.OfText(text, p.Namespace)
+	if strings.Contains(reason, sandbox.ErrOutside.Error()) {
+		scope, remedy = unread.Anything(p.Namespace), "pass that directory too"
+	}
+	scope.Files = p.Written
+	p.Files, p.Written = slices.Clone(p.Written), nil
+	for i, file := range d.all { // a patch or template that is named must not pass unchecked
+		if d.Sources[i].Directory == "" && !d.Sources[i].Kustomized && (slices.Contains(p.uses, file) || input.IsWithin(file, filepath.Join(filepath.Dir(p.path), "templates"))) &&
+			bytes.Contains(d.file(file).Data, []byte("apiVersion")) && file != p.path {
+			p.Files = append(p.Files, d.display(file))
+		}
+	}
+	at := document.Position{File: d.display(p.path)}
+	if !exists(p.path) {
+		at.File = p.Name
+	}
+	d.note(p, at, "the "+string(p.Kind)+" could not be rendered: "+d.shorten(reason), remedy, scope)
+}
+
+// shorten makes an error of kustomize or Helm fit a line, with the paths that the user knows. Their cause is
+// at the end.
+func (d *discovery) shorten(reason string) string {
+	const limit = 240
+	for _, root := range d.roots {
+		reason = strings.ReplaceAll(reason, root+string(filepath.Separator), strings.TrimPrefix(d.display(root)+string(filepath.Separator), "."+string(filepath.Separator)))
+	}
+	text := []rune(strings.Join(strings.Fields(reason), " "))
+	if len(text) > limit {
+		return "..." + string(text[len(text)-limit:])
+	}
+	return string(text)
+}
+
+// scopeOfChanges is the scope of input that may change any object of a part.
+func (d *discovery) scopeOfChanges(p *Part) unread.Scope {
+	text := p.text
+	if text == nil && p.Kind == Chart {
+		text = d.chartText(filepath.Dir(p.path))
+	}
+	scope := unread.OfText(text, p.Namespace)
+	scope.Files = []string{d.display(p.path)}
+	return scope
+}
+
+func (d *discovery) positionOf(omitted sandbox.Omission) document.Position {
+	file := d.file(omitted.File)
+	at := document.Position{}
+	if offset := max(bytes.Index(file.Data, []byte(omitted.Name)), bytes.LastIndex(file.Data, []byte("name: "+path.Base(omitted.Name)))); offset >= 0 {
+		at = file.Position(offset)
+	}
+	at.File = d.display(omitted.File)
+	return at
+}
+
+// omit lists something that needs the network or a plugin. complete is false if some of a chart's values are
+// not known.
+func (d *discovery) omit(p *Part, at document.Position, omitted sandbox.Omission, complete bool) {
+	name, namespace := omitted.Name, cmp.Or(omitted.Namespace, p.Namespace)
+	scope, remedy := unread.OfRemote(name, omitted.Values, namespace), "pass the output of kustomize build --enable-alpha-plugins"
+	switch omitted.Kind {
+	case sandbox.RemoteChart:
+		remedy = "pass --local-copy " + path.Base(name) + "=PATH"
+		if text := d.StandIn(path.Base(name), namespace, omitted.Values); text != nil && complete {
+			p.StandIns = append(p.StandIns, document.NewGenerated(at.File, text, func(document.Position) document.Position { return at }))
+		}
+	case sandbox.RemoteBase:
+		remedy = "pass --local-copy " + sandbox.BareURL(name) + "=PATH"
+	case sandbox.Generator:
+		if bytes.Contains(bytes.ToLower(omitted.Values), []byte("sops")) {
+			scope = unread.Scope{} // it decrypts Secrets, and a missing Secret is unknown by itself
+		}
+	case sandbox.Transformer:
+		scope.Files = []string{d.display(p.path)}
+	}
+	d.note(p, at, fmt.Sprintf("the %s %s was not read", omitted.Kind, sandbox.BareURL(name)), remedy, scope)
+}

@@ -1,0 +1,160 @@
+package sandbox
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"text/template"
+
+	"github.com/Masterminds/sprig/v3"
+
+	"github.com/sluice-dev/sluice/internal/files/input"
+)
+
+// Job is one thing to render. It has a Kustomization, a Chart or Templates. All paths are absolute.
+type Job struct {
+	// Roots are the directories that the job may read, without symbolic links.
+	Roots []string
+	// Copies maps the name of a remote chart, or the start of a URL, to a local copy.
+	Copies map[string]string
+	// Contents replaces the content of files.
+	Contents map[string][]byte
+
+	Kustomization *Kustomization
+	Chart         *Chart
+	Templates     *Templates
+}
+
+// Result is the outcome of a Job.
+type Result struct {
+	// Text holds the objects, and Origins the file that each comes from, or "".
+	Text    []byte
+	Origins []string
+	// Read lists the files that were read, in order, also after an error.
+	Read []string
+	// Omitted lists what was left out, because it needs the network or a plugin.
+	Omitted []Omission
+	// Expanded holds the results of Templates.
+	Expanded []string
+	Error    string
+}
+
+// Omission is a part of a kustomization or chart that was left out.
+type Omission struct {
+	// File refers to it by Name.
+	File, Name string
+	Kind       OmissionKind
+	// Namespace is where it would go, if that is known. Values are those of a chart, as YAML.
+	Namespace string
+	Values    []byte
+}
+
+// OmissionKind is the reason for an Omission.
+type OmissionKind string
+
+// The values of OmissionKind, as they are called in messages.
+const (
+	RemoteBase  OmissionKind = "remote base"
+	RemoteChart OmissionKind = "remote chart"
+	Generator   OmissionKind = "generator plugin"
+	Transformer OmissionKind = "transformer plugin"
+)
+
+// Templates are Go templates, each of which is expanded with each of the Parameters.
+type Templates struct {
+	Texts      []string
+	Parameters []map[string]any
+}
+
+func (j *Job) run() (result *Result) {
+	result = &Result{}
+	var err error
+	defer func() {
+		if reason := recover(); reason != nil {
+			err = fmt.Errorf("%v", reason)
+		}
+		if err == nil && len(result.Text) > maxSize {
+			err = fmt.Errorf("the rendered manifests: %w", &input.SizeError{Limit: maxSize})
+		}
+		if err != nil {
+			result.Text, result.Origins, result.Error = nil, nil, err.Error()
+		}
+	}()
+	switch {
+	case j.Kustomization != nil:
+		err = j.kustomize(result)
+	case j.Chart != nil:
+		result.Text, result.Origins, err = j.helm(j.Chart, result)
+	default:
+		result.Expanded, err = j.Templates.expand()
+	}
+	return result
+}
+
+// ErrOutside is the error for a path that leads out of the roots.
+var ErrOutside = errors.New("it is outside the repository")
+
+// Resolve returns a path without symbolic links, or an error if it does not exist or is outside the roots.
+func Resolve(roots []string, path string) (string, error) {
+	resolved, err := filepath.EvalSymlinks(path)
+	if err == nil && !slices.ContainsFunc(roots, func(root string) bool { return input.IsWithin(resolved, root) }) {
+		return "", fmt.Errorf("%s: %w", path, ErrOutside)
+	}
+	return resolved, err
+}
+
+// CopyOf returns the local copy of a URL or chart name, or "". The longest matching name applies.
+func CopyOf(copies map[string]string, remote string) (path string) {
+	longest := 0
+	for name, local := range copies {
+		name = BareURL(name)
+		rest, ok := strings.CutPrefix(BareURL(remote), name)
+		if ok && len(name) > longest && (rest == "" || rest[0] == '/') {
+			longest, path = len(name), filepath.Join(local, rest)
+		}
+	}
+	return path
+}
+
+// BareURL removes credentials, and the other parts in which the URLs of one repository differ.
+func BareURL(url string) string {
+	url, _, _ = strings.Cut(url, "?")
+	if _, rest, ok := strings.Cut(url, "://"); ok {
+		url = rest
+	}
+	if user, rest, ok := strings.Cut(url, "@"); ok && !strings.Contains(user, "/") {
+		url = strings.Replace(rest, ":", "/", 1)
+	}
+	return strings.TrimSuffix(strings.NewReplacer(".git//", "/", ".git/", "/", "//", "/").Replace(url+"/"), "/")
+}
+
+func (t *Templates) expand() (all []string, err error) {
+	functions := sprig.HermeticTxtFuncMap()
+	functions["normalize"] = Normalize
+	for _, parameters := range t.Parameters {
+		for _, text := range t.Texts {
+			var expanded strings.Builder
+			parsed, err := template.New("").Funcs(functions).Parse(text)
+			if err == nil {
+				err = parsed.Execute(&expanded, parameters)
+			}
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, expanded.String())
+		}
+	}
+	return all, nil
+}
+
+// Normalize makes a text a valid object name, as the Argo CD function of that name does.
+func Normalize(text string) string {
+	return strings.Trim(strings.Map(func(r rune) rune {
+		if r == '.' || r >= '0' && r <= '9' || r >= 'a' && r <= 'z' {
+			return r
+		}
+		return '-'
+	}, strings.ToLower(text)), "-.")
+}
