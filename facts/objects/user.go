@@ -39,7 +39,7 @@ var userTable = []facts.Row{
 		"whether the user can read a topic but has no ACL on any group; Koperator grants its users access to all groups",
 		(*user).readsWithoutGroup, (*user).readPlace),
 	facts.Text("transaction_without_write", nil,
-		"the first transactional ID on which the user has an ACL but no Write permission; empty if there is none",
+		"the first transactional ID on which the user has an ACL but no Write permission; empty if there is none, or if the user can write to no topic",
 		(*user).transactionWithoutWrite, (*user).transactionPlace),
 	facts.Boolean("writes_without_idempotence",
 		"whether the user can write to a topic but lacks IdempotentWrite",
@@ -171,7 +171,12 @@ func (u *user) Occurrences(fact string) []about.Item {
 	return about.Each(fact, u.unwritableTransactions(), func(a *acl) string { return a.name })
 }
 
+// unwritableTransactions only counts the ACLs of producers. A user that writes to no topic runs no
+// transactions, and consoles describe all transactional IDs in order to list them (KIP-664).
 func (u *user) unwritableTransactions() (all []*acl) {
+	if u.allowed(access.Topic, access.Anything)&access.Write == 0 {
+		return nil
+	}
 	index := indexOf(u.acls)
 	for _, a := range u.acls {
 		written, err := a.bindings()

@@ -3,8 +3,9 @@ package sluice.acl
 # METADATA
 # title: A producer has no Write permission on its transactional ID
 # description: |
-#   The user has an ACL on a transactional ID, but it does not include Write, which every
-#   transaction requires.
+#   The user can write to a topic and has an ACL on a transactional ID, but that does not include
+#   Write, which every transaction requires. The severity is info for an ACL on all IDs, which a
+#   console needs to list transactions.
 # custom:
 #   rule: acl/transaction-without-write
 #   severity: error
@@ -30,4 +31,15 @@ findings contains {
 } if {
 	input.has_acls == true
 	input.transaction_without_write != ""
+	input.transaction_without_write != "*"
+}
+
+findings contains {
+	"rule": "acl/transaction-without-write",
+	"fact": "transaction_without_write",
+	"severity": "info",
+	"message": "this user can list transactions, but has no Write permission on a transactional ID to run one",
+} if {
+	input.has_acls == true
+	input.transaction_without_write == "*"
 }

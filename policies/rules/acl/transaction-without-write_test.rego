@@ -16,3 +16,9 @@ test_transaction_without_write_reports_missing_write if {
 test_transaction_without_write_ignores_other_users if {
 	count(transaction_without_write_findings({})) == 0
 }
+
+test_transaction_without_write_is_info_for_all_ids if {
+	findings := transaction_without_write_findings({"transaction_without_write": "*"})
+	{finding.severity | some finding in findings} == {"info"}
+	count(findings) == 1
+}
