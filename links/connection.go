@@ -15,7 +15,8 @@ import (
 
 // Hop is one step of a connection.
 type Hop struct {
-	// Name identifies the step: name, port, network, TLS, policy, listener or address.
+	// Name identifies the step: name, port, network, TLS, policy, listener or address. For an external
+	// client, gateway and route come first, or else entry.
 	Name string
 	// Answer is empty for a step that is not reached.
 	Answer  mesh.Answer
@@ -86,18 +87,31 @@ type Connection struct {
 
 var allSteps = []string{"gateway", "route", "name", "port", "network", "TLS", "policy", "listener", "address"}
 
+// directSteps are those of an external client that uses no Istio gateway.
+var directSteps = append([]string{"entry"}, allSteps[2:]...)
+
 // steps returns the names of all hops in order.
 func (c *Connection) steps() []string {
-	if c.path == nil {
+	switch {
+	case c.path == nil:
 		return allSteps[2:]
+	case c.path.direct:
+		return directSteps
+	default:
+		return allSteps
 	}
-	return allSteps
 }
 
 // follow adds the hops from name resolution on, until one fails or leaves the rest open.
 func (c *Connection) follow(ctx context.Context, host string, port int) {
-	to := c.resolve(ctx, host, port)
-	if to == nil || !c.port(ctx, to) {
+	if to := c.resolve(ctx, host, port); to != nil {
+		c.arrive(ctx, to)
+	}
+}
+
+// arrive adds the hops after name resolution.
+func (c *Connection) arrive(ctx context.Context, to *destination) {
+	if !c.port(ctx, to) {
 		return
 	}
 	c.decideTransport(ctx, to)

@@ -17,7 +17,7 @@ type Routes struct {
 }
 
 // Routes returns the VirtualService, TLSRoute or TCPRoute that routes an external client, or nil
-// for a client in the cluster.
+// if the client uses no gateway.
 func (c *Connection) Routes() *document.Node {
 	if c.path == nil {
 		return nil
@@ -48,6 +48,10 @@ type IngressPath struct {
 	among []Routes
 	// ingress is set on the copy of a path that a connection takes.
 	ingress *Ingress
+	// direct is true for a path without an Istio gateway, which only has ingress and entry. entry is nil
+	// for kubectl port-forward.
+	direct bool
+	entry  *entryPoint
 	// names lists the SNI names that select the server. It is nil if the server accepts all traffic
 	// on the port.
 	names []string

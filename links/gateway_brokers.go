@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -51,48 +52,104 @@ func (c *Connection) followExternal(ctx context.Context, state surroundings.Surr
 	if listening == nil || b.advertised(listening) == NotAdvertised {
 		return c.followAdvertised(ctx, b, listener)
 	}
-	if problem := whyInternal(ctx, state, b, listening); problem != "" {
+	a := newAdvertisement(b, listening)
+	// A client that reaches the cluster on localhost can reach each broker there.
+	local := c.path.direct && workload.IsLoopback(a.Host) && workload.IsLoopback(c.bootstrapAddress().Host)
+	if problem := whyInternal(ctx, state, b, listening); problem != "" && !local {
 		return c.internalAddress(ctx, b, listening, problem), nil
 	}
-	address := b.advertised(listening)
-	advertises := b.podName() + " advertises " + displayAddress(address)
-	doubt := func(message string) outcome {
-		return outcome{Hop: Hop{Answer: mesh.Unknown, Message: message, In: b.config(), Node: b.Pod, At: listening.AdvertisedAt}}
+	if c.path.direct {
+		if shared := c.checkShared(a); shared.Answer != "" {
+			return shared, nil
+		}
 	}
-	to, literal := literalAddress(address)
-	if !literal {
-		return doubt(fmt.Sprintf("the advertised address is unknown: %s sets it (%s) at run time; ask for the address of each broker", b.podName(), cmp.Or(displayAddress(address), listener))), nil
+	if local && c.isForwarded() {
+		c.assume(fmt.Sprintf("kubectl port-forward forwards %s to port %d of %s", a.written(), listening.Number, b.podName()))
+		return outcome{Hop: Hop{Answer: mesh.Yes, Message: a.written()}}, nil
 	}
-	path := c.path.ingress.choose(ctx, c.world.Tracer, to)
-	// A server without TLS takes any hostname, but an unlisted one may belong to another load balancer.
-	if host, _, _ := net.SplitHostPort(c.To); path == nil || path.names == nil && !path.lists(to.Host) && !strings.EqualFold(host, to.Host) {
-		return doubt(advertises + ", which no known gateway routes; add a route for it, or pass the existing one with --context-file"), nil
+	next = newConnection(c.world, nil, a.Address)
+	next.broker, next.bootstrap, next.Protocol, next.To = b, c, Kafka, a.written()
+	if result = c.enterBroker(ctx, a, next); result.Answer != "" {
+		return result, nil
 	}
-	next = newConnection(c.world, nil, to)
-	next.broker, next.bootstrap, next.Protocol = b, c, Kafka
-	c.path.ingress.enter(ctx, next, path, to)
 	if next.Answer == mesh.Yes {
-		return outcome{Hop: Hop{Answer: mesh.Yes, Message: address}}, next
+		return outcome{Hop: Hop{Answer: mesh.Yes, Message: next.To}}, next
 	}
 	hop := next.Hops[slices.IndexFunc(next.Hops, func(hop Hop) bool { return hop.Answer == next.Answer || hop.Answer == "" })]
 	if hop.Node == nil {
-		hop.In, hop.Node = path.routes.Object, path.to
+		hop.In, hop.Node = next.path.destination()
 	}
-	result = outcome{Hop: hop, because: advertises + ", but " + next.Because, fix: next.Fix}
-	if hop.Code == verdict.LinkWrongBroker {
+	result = outcome{Hop: hop, because: b.podName() + " advertises " + next.To + ", but " + next.Because, fix: next.Fix}
+	switch {
+	case hop.Code == verdict.LinkWrongBroker && next.path.direct:
+		result.fix, result.In, result.Node, result.At = ownAddressFix, b.config(), b.Pod, listening.AdvertisedAt
+	case hop.Code == verdict.LinkWrongBroker:
 		result.fix = "give each broker its own hostname or port at the gateway, and route it to a Service that selects only that broker"
 	}
-	if result.Answer, result.Message = next.Answer, address; next.Answer == mesh.Unknown {
+	if result.Answer, result.Message = next.Answer, next.To; next.Answer == mesh.Unknown {
 		result.Message = result.because
 	}
 	return result, next
+}
+
+// enterBroker traces next to an advertised address, preferably in the way that the client has bootstrapped.
+// It returns the zero outcome unless nothing leads there.
+func (c *Connection) enterBroker(ctx context.Context, a *advertisement, next *Connection) outcome {
+	in := c.path.ingress
+	var path *IngressPath
+	to, literal := literalAddress(a.broker.advertised(a.listening))
+	if literal {
+		path = in.choose(ctx, c.world.Tracer, to)
+	}
+	// A server without TLS takes any hostname, but an unlisted one may belong to another load balancer.
+	if path != nil && path.names == nil && !path.lists(to.Host) && !strings.EqualFold(c.bootstrapAddress().Host, to.Host) {
+		path = nil
+	}
+	if path == nil || c.path.direct && path.matchLength(to.Host) <= len("*") {
+		if e, doubt := c.entryPointFor(ctx, a); e != nil {
+			if host, port := e.Address(); a.Host == "" || a.Port == 0 {
+				next.To = net.JoinHostPort(cmp.Or(displayAddress(a.Host), host), port)
+			}
+			in.enterAt(ctx, next, e, a.Address, doubt)
+			return outcome{}
+		}
+	}
+	if path != nil {
+		in.enter(ctx, next, path, to)
+		return outcome{}
+	}
+	if c.path.direct {
+		if result := c.notExposed(ctx, a); result.Answer != "" {
+			return result
+		}
+	}
+	switch _, managed := a.broker.strimziListener(a.listening); {
+	case literal:
+		return a.doubt(a.String() + ", which no known gateway routes; add a route for it, or pass the existing one with --context-file")
+	case managed && !a.broker.each:
+		return a.doubt(fmt.Sprintf("the node IDs of %s are unknown; add its KafkaNodePools with --context-file", a.broker.displayName()))
+	default:
+		return a.doubt(fmt.Sprintf("the advertised address is unknown: %s sets it (%s) at run time; ask for the address of each broker", a.broker.podName(), cmp.Or(a.written(), a.listening.Name)))
+	}
+}
+
+// destination returns the field that says where a path leads.
+func (w *IngressPath) destination() (surroundings.Object, *document.Node) {
+	if w.entry != nil {
+		return w.entry.In, w.entry.Node
+	}
+	return w.routes.Object, w.to
 }
 
 // literalAddress parses an advertised address. ok is false if a part of it is unknown.
 func literalAddress(address string) (to Address, ok bool) {
 	host, number, _ := net.SplitHostPort(address)
 	port, err := strconv.Atoi(number)
-	return Address{host, port}, err == nil && host != "" && displayAddress(host) == host && !strings.ContainsAny(host, "$`{")
+	return Address{host, port}, err == nil && isLiteralHost(host)
+}
+
+func isLiteralHost(host string) bool {
+	return host != "" && displayAddress(host) == host && !strings.ContainsAny(host, "$`{")
 }
 
 // whyInternal returns why no external client can use a broker's advertised address, or "".
@@ -100,7 +157,7 @@ func whyInternal(ctx context.Context, state surroundings.Surroundings, b *backen
 	host, _, _ := net.SplitHostPort(b.advertised(listening))
 	_, known := mesh.ResolveHost(ctx, state, host, b.Object.Namespace)
 	switch {
-	case listening.Inside, slices.Contains(strings.Split(host, ".")[1:], "svc"), host != "" && known == surroundings.Found:
+	case listening.Inside, isServiceName(host), host == workload.PodNameHost, host != "" && known == surroundings.Found:
 		return "cannot be resolved outside the cluster"
 	case workload.IsLoopback(host):
 		return "is the client itself"
@@ -116,6 +173,12 @@ func (c *Connection) internalAddress(ctx context.Context, b *backend, listening 
 		fix: "add an external listener that advertises a gateway hostname and port for each broker",
 	}
 	result.because = fmt.Sprintf("%s advertises %s to external clients, but that address %s", b.displayName(), result.Message, problem)
+	if c.path.direct {
+		result.Message = cmp.Or(displayAddress(b.advertised(listening)), result.Message)
+		result.because = fmt.Sprintf("%s advertises %s to external clients, but that address %s", b.podName(), result.Message, problem)
+		result.fix = c.externalListenerFix(ctx, b)
+		return result
+	}
 	for i := range b.Ports {
 		other := &b.Ports[i]
 		if _, literal := literalAddress(b.advertised(other)); literal && other.Name != "" && !other.Quorum && whyInternal(ctx, c.world.state, b, other) == "" {
@@ -125,6 +188,35 @@ func (c *Connection) internalAddress(ctx context.Context, b *backend, listening 
 		}
 	}
 	return result
+}
+
+// externalListenerFix names a listener that external clients can use in place of an internal one. Changing the
+// Service or the advertised address could break the clients in the cluster.
+func (c *Connection) externalListenerFix(ctx context.Context, b *backend) string {
+	for i := range b.Ports {
+		other := &b.Ports[i]
+		if address := b.advertised(other); !other.servesClients() || address == "" || address == NotAdvertised ||
+			strings.HasPrefix(address, workload.PodIPHost) || whyInternal(ctx, c.world.state, b, other) != "" {
+			continue
+		}
+		for _, e := range c.path.ingress.entryPoints(ctx, c.world.Tracer) {
+			if e.selects(b) && e.listenerOf(b) == other {
+				return fmt.Sprintf("connect to %s, which leads to listener %s", e.address(), other.Name)
+			}
+		}
+		if c.isForwarded() {
+			return fmt.Sprintf("connect to listener %s, which advertises %s; or %s", other.Name, displayAddress(b.advertised(other)), portForwardFix)
+		}
+		return fmt.Sprintf("expose pod port %d instead, whose listener %s is for external clients", other.Number, other.Name)
+	}
+	switch {
+	case c.isForwarded():
+		return portForwardFix
+	case surroundings.KindOf(b.Config.Root) == surroundings.StrimziKafka:
+		return "add a listener of type nodeport or loadbalancer with authentication, and connect to that"
+	default:
+		return "add a listener with authentication on another port, expose that port with a Service for each broker, and advertise that Service's external address"
+	}
 }
 
 // checkBrokerPath replaces the last hop of a connection to a broker's advertised address if the
@@ -138,13 +230,14 @@ func (c *Connection) checkBrokerPath(ctx context.Context) {
 	if listening != nil && !c.checkGatewayTLS(c.innermost, listening) || !c.checkSingleRoute(ctx, c.world.state) {
 		return
 	}
+	in, node := c.path.destination()
 	switch expected := c.bootstrap.listenerName(); {
 	case last.Answer != mesh.Yes:
 	case listening == nil || listening.Name != expected:
 		// The client would go on with the addresses and the security protocol of the other listener.
-		last = unknown(fmt.Sprintf("that address leads to port %d, not to listener %s; correct the route's port", c.Port, expected), c.path.routes.Object, c.path.to).Hop
+		last = unknown(fmt.Sprintf("that address leads to port %d, not to listener %s; correct the port that it is forwarded to", c.Port, expected), in, node).Hop
 	case !c.broker.each && slices.ContainsFunc(c.reached, func(b *backend) bool { return !b.isSamePod(c.broker) }):
-		last = unknown("that address also leads to other pods; route it to a Service that selects only that broker", c.path.routes.Object, c.path.to).Hop
+		last = unknown("that address also leads to other pods; route it to a Service that selects only that broker", in, node).Hop
 	case !c.broker.each:
 		c.assume(c.broker.displayName() + " has one pod")
 	}

@@ -44,6 +44,7 @@ type Ingress struct {
 	workloads  map[*document.Node][]*End
 	entrances  map[ingressServer][]entrance
 	webServers map[ingressServer][]*IngressPath
+	entries    map[*Tracer][]*entryPoint
 }
 
 type ingressPort struct {
@@ -61,14 +62,16 @@ func (t *Tracer) Ingress(pods []*End) *Ingress {
 	return &Ingress{
 		tracer: t, pods: pods, paths: map[*Tracer][]*IngressPath{}, onPort: map[ingressPort][]*IngressPath{},
 		workloads: map[*document.Node][]*End{}, entrances: map[ingressServer][]entrance{}, webServers: map[ingressServer][]*IngressPath{},
+		entries: map[*Tracer][]*entryPoint{},
 	}
 }
 
-// Trace traces a connection to a gateway's address. For a Kafka listener, it goes on to the
-// advertised address of each broker.
+// Trace traces a connection to a gateway, a load balancer, a node port or a forwarded port. For a Kafka
+// listener, it goes on to the advertised address of each broker.
 func (in *Ingress) Trace(ctx context.Context, to Address) *Connection { return in.trace(ctx, nil, to) }
 
-// TraceAll traces a connection for each hostname of each ingress path.
+// TraceAll traces a connection for each hostname of each ingress path, and for each Kafka listener that a
+// Service exposes.
 func (in *Ingress) TraceAll(ctx context.Context) (all []*Connection) {
 	for _, path := range in.pathsIn(ctx, in.tracer) {
 		for i, host := range path.Hosts() {
@@ -79,7 +82,7 @@ func (in *Ingress) TraceAll(ctx context.Context) (all []*Connection) {
 			all = append(all, in.trace(ctx, path, to))
 		}
 	}
-	return all
+	return append(all, in.traceEntryPoints(ctx)...)
 }
 
 // trace follows path, or the one that the address selects if path is nil.
@@ -89,7 +92,9 @@ func (in *Ingress) trace(ctx context.Context, path *IngressPath, to Address) *Co
 		if taken == nil || w.Tracer != in.tracer {
 			taken = in.choose(ctx, w.Tracer, to)
 		}
-		in.enter(ctx, c, taken, to)
+		if path != nil || !in.enterDirectly(ctx, c, taken, to) {
+			in.enter(ctx, c, taken, to)
+		}
 		return c
 	})
 }
@@ -98,7 +103,7 @@ func (in *Ingress) trace(ctx context.Context, path *IngressPath, to Address) *Co
 func (in *Ingress) enter(ctx context.Context, c *Connection, path *IngressPath, to Address) {
 	if path == nil {
 		c.path = &IngressPath{}
-		c.record(c.unrouted(ctx))
+		c.record(c.unrouted(ctx, in.describeUnexposed(ctx, c, to)))
 	} else {
 		c.path = new(*path)
 		c.path.ingress = in
@@ -207,8 +212,8 @@ func Astray(host string, port int) *Connection {
 	return c
 }
 
-// unrouted explains an address that matches no ingress path.
-func (c *Connection) unrouted(ctx context.Context) outcome {
+// unrouted explains an address that matches no ingress path. hint may be empty.
+func (c *Connection) unrouted(ctx context.Context, hint string) outcome {
 	for _, kind := range []surroundings.Kind{surroundings.Gateway, surroundings.VirtualService, surroundings.KubernetesGateway, surroundings.TLSRoute, surroundings.TCPRoute} {
 		if gap := c.gap(ctx, kind, nil, c.world.state.NamespacesWith(kind, "")...); gap.Answer != "" {
 			return gap
@@ -216,14 +221,12 @@ func (c *Connection) unrouted(ctx context.Context) outcome {
 	}
 	message := noIngressPath
 	if routes := c.world.gatewayAPIRoutes(ctx); len(routes) > 0 {
-		const named = 3
-		message += ", and no known listener attaches " + joinFunc(routes[:min(len(routes), named)], Routes.label)
-		if len(routes) > named {
-			message += fmt.Sprintf(" or %d more", len(routes)-named)
-		}
-		message += " for it"
+		message += ", and no known listener attaches " + listSome(routes, Routes.label) + " for it"
 	}
-	return unknown(message+"; add the Gateway and its routes with --context-file", surroundings.Object{}, nil)
+	if message += ", and no known node port or load balancer has it"; hint != "" {
+		message += "; " + hint
+	}
+	return unknown(message+"; add what exposes the address with --context-file", surroundings.Object{}, nil)
 }
 
 // label returns the kind and name of a route for messages.

@@ -22,6 +22,9 @@ type firewall struct {
 }
 
 func (t *Tracer) firewallOf(ctx context.Context, e *End) *firewall {
+	if e.Object == Outside {
+		return &firewall{peer: netpol.Peer{External: true}, ingress: &netpol.Rules{}, egress: &netpol.Rules{}}
+	}
 	return cached(t.firewalls, podKey{e.Pod, e.Object.Namespace}, func() *firewall {
 		namespace := e.Object.Namespace
 		f := &firewall{peer: netpol.Peer{
@@ -75,7 +78,7 @@ func (t *Tracer) namespaceLabels(ctx context.Context, name string) netpol.Labels
 // firewallDoubt returns unknown if the policies of a pod are not all read and evaluated.
 func (c *Connection) firewallDoubt(ctx context.Context, e *End) outcome {
 	f := c.world.firewallOf(ctx, e)
-	if f.doubt.Answer != "" {
+	if f.doubt.Answer != "" || f.peer.External {
 		return f.doubt
 	}
 	found := c.gap(ctx, surroundings.NetworkPolicy, e.selects(), e.Object.Namespace)
@@ -208,12 +211,15 @@ func (c *Connection) allow(ctx context.Context, e *End, direction netpol.Directi
 // opensAllPorts follows the advice to allow HBONE.
 const opensAllPorts = "; that opens all ports of the server, so limit them with an AuthorizationPolicy"
 
+// externalRange stands for a peer outside the cluster in advice.
+const externalRange = "the hosts' address range"
+
 // identifyingLabels name an application, in order of preference.
 var identifyingLabels = []string{"strimzi.io/name", "k8s-app", "app", "app.kubernetes.io/name"}
 
 // describeGrant returns the narrowest rule that admits a peer.
 func describeGrant(e *End, direction netpol.Direction, peer *netpol.Peer, port netpol.Port, policy surroundings.Object) string {
-	who := "the hosts' address range"
+	who := externalRange
 	if !peer.External {
 		who = "its pods"
 		if at := slices.IndexFunc(identifyingLabels, func(key string) bool { return peer.Labels.Known[key] != "" }); at >= 0 {

@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -29,19 +30,24 @@ func (n *Network) ends() []*links.End {
 	return all
 }
 
-// Enter traces a connection from outside the cluster to a gateway's host and port.
+// Enter traces a connection from outside the cluster to a host and port.
 func (n *Network) Enter(ctx context.Context, host string, port int) *Connection {
-	return &Connection{Connection: n.tracer.Ingress(n.ends()).Trace(ctx, links.Address{Host: host, Port: port})}
+	one := n.tracer.Ingress(n.ends()).Trace(ctx, links.Address{Host: host, Port: port})
+	n.checkStartup(ctx, one)
+	return &Connection{Connection: one}
 }
 
-// Entering traces all ingress paths that lead to the servers.
+// Entering traces all ways from outside the cluster to the servers.
 func (n *Network) Entering(ctx context.Context) (all []*Connection) {
-	for _, one := range n.tracer.Ingress(n.ends()).TraceAll(ctx) {
-		if one.Server != nil && len(one.Server.Ports) > 0 {
-			all = append(all, &Connection{Connection: one})
-		}
+	for _, one := range n.entering(ctx) {
+		n.checkStartup(ctx, one)
+		all = append(all, &Connection{Connection: one})
 	}
 	return all
+}
+
+func (n *Network) entering(ctx context.Context) []*links.Connection {
+	return slices.DeleteFunc(n.tracer.Ingress(n.ends()).TraceAll(ctx), func(one *links.Connection) bool { return one.Server == nil || len(one.Server.Ports) == 0 })
 }
 
 // byGateway lists the failures that a gateway's configuration causes.
@@ -54,26 +60,36 @@ func (n *Network) addBlockedIngress(ctx context.Context, all BlockedConnections)
 		at   script.Place
 	}
 	seen := map[failed]*objects.Connection{}
-	for _, one := range n.Entering(ctx) {
-		hop := objects.Ending(one.Connection)
-		if hop == nil || !slices.Contains(slices.Concat(byPolicy, byTLS, byTunnel, byGateway), hop.Code) {
+	for _, one := range n.entering(ctx) {
+		hop := objects.Ending(one)
+		if hop == nil || !isReportedIngress(one, hop) {
 			continue
-		}
-		if one.Next != nil || hop.Name == "gateway" {
-			continue // a broker's path is traced by itself, and a gateway may be closed on purpose
 		}
 		key := failed{hop.Code, hop.Place()}
 		if before := seen[key]; before != nil {
-			before.Merged = &objects.Connection{Connection: one.Connection, Merged: before.Merged}
+			before.Merged = &objects.Connection{Connection: one, Merged: before.Merged}
 			continue
 		}
-		found := &objects.Connection{Connection: one.Connection}
+		found := &objects.Connection{Connection: one}
 		seen[key] = found
-		if home, ok := n.ownerOf(one.Connection, hop); ok {
+		if home, ok := n.ownerOf(one, hop); ok {
 			found.Home = home
 			all[home.Name] = append(all[home.Name], found)
 		}
 	}
+}
+
+// isReportedIngress reports whether a connection rule is responsible for the failure of an external client.
+func isReportedIngress(c *links.Connection, failed *links.Hop) bool {
+	if c.Routes() != nil {
+		// A broker's path is traced by itself, and a gateway may be closed on purpose.
+		return c.Next == nil && failed.Name != "gateway" && slices.Contains(slices.Concat(byPolicy, byTLS, byTunnel, byGateway), failed.Code)
+	}
+	// identity/open-listener-outside reports the mesh's rejection on a listener without authentication.
+	open := slices.ContainsFunc(c.Server.Ports, func(port links.ListeningPort) bool {
+		return port.Number == c.Port && (port.MeshIdentity || port.SASL == mesh.No && port.Certificate == mesh.No)
+	})
+	return !open || failed.Code != verdict.LinkPlainToStrict && failed.Code != verdict.LinkIdentityRejected
 }
 
 // ownerOf returns the object under review on which to report a failed external connection: the

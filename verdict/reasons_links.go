@@ -46,7 +46,7 @@ var linkReasons = []Reason{
 		Title: "The gateway's TLS mode does not match the listener",
 		Why: "Either the gateway terminates TLS and sends plaintext to a TLS listener, or it passes TLS through to a " +
 			"plaintext listener, which parses the handshake as a request. The client's connection is closed during the " +
-			"handshake.",
+			"handshake. Istio never passes TLS through for an Ingress resource, and ingress-nginx only with --enable-ssl-passthrough.",
 		Do: "Terminate TLS in exactly one place. For a TLS listener, use tls.mode PASSTHROUGH and a tls route. For a plaintext listener, use SIMPLE or MUTUAL and a tcp route.",
 	},
 	{
@@ -206,7 +206,7 @@ var linkReasons = []Reason{
 		Code: LinkAdvertised, Outcome: OutcomeLink,
 		Title: "The brokers advertise an address that the client cannot reach",
 		Why: "After bootstrapping, a client connects to each broker's address from advertised.listeners. For this client, " +
-			"that address is localhost or a hostname that only resolves inside the cluster.",
+			"that address is localhost, a hostname that only resolves inside the cluster, or one that the broker's Service does not expose.",
 		Do: "Add a separate listener for these clients, with a reachable address in advertised.listeners.",
 	},
 	{

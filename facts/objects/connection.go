@@ -24,8 +24,8 @@ var connectionTable = []facts.Row{
 	facts.Boolean("cut_off",
 		"whether it is certain to fail, at any step of sluice can-connect",
 		(*Connection).cutOff, (*Connection).place),
-	facts.Text("client_kind", []string{"client", string(NodeClient), string(OperatorClient), clientconfig.ControllerClient},
-		"node for a connection between Strimzi's Kafka or ZooKeeper pods or one that a NetworkPolicy blocks between any, operator for one from its Cluster Operator or Entity Operator, roles-controller for one from the Roles controller, and client for all others",
+	facts.Text("client_kind", []string{"client", string(NodeClient), string(OperatorClient), clientconfig.ControllerClient, directClient},
+		"node for a connection between Strimzi's Kafka or ZooKeeper pods or one that a NetworkPolicy blocks between any, operator for one from its Cluster Operator or Entity Operator, roles-controller for one from the Roles controller, external for one from outside the cluster that uses no Istio gateway, and client for all others",
 		(*Connection).clientKind, (*Connection).place),
 	facts.Text("depends_on", dependencies,
 		"for one of Strimzi's or the Roles controller's connections that a visible policy may block, what else decides: policies that are not visible, whether the nodes have sidecars, the sidecar and identity of an operator that is not visible, or the config and labels of a controller that is not visible; empty if the result is certain",
@@ -172,8 +172,19 @@ func (c *Connection) cutOff() any {
 	return c.DependsOn == "" && c.Obstacle == "" && Ending(c.Connection) != nil && !c.failsWith(verdict.LinkAdvertised) && !c.failsWith(verdict.LinkOneRoute)
 }
 
-func (c *Connection) clientKind() any { return cmp.Or(string(c.Kind), "client") }
-func (c *Connection) dependsOn() any  { return string(c.DependsOn) }
+// directClient is the client_kind of an external client that uses no Istio gateway.
+const directClient = "external"
+
+func (c *Connection) isDirect() bool { return c.From.Object == links.Outside && c.Routes() == nil }
+
+func (c *Connection) clientKind() any {
+	if c.isDirect() {
+		return directClient
+	}
+	return cmp.Or(string(c.Kind), "client")
+}
+
+func (c *Connection) dependsOn() any { return string(c.DependsOn) }
 
 func (c *Connection) obstacle() any    { return string(c.Obstacle) }
 func (c *Connection) clientsSeen() any { return c.ClientsSeen }
@@ -183,8 +194,11 @@ func (c *Connection) failsWith(code verdict.Code) bool {
 	return ending != nil && ending.Code == code
 }
 
-func (c *Connection) advertisesInternalAddress() any { return c.failsWith(verdict.LinkAdvertised) }
-func (c *Connection) oneRoute() any                  { return c.failsWith(verdict.LinkOneRoute) }
+func (c *Connection) advertisesInternalAddress() any {
+	return !c.isDirect() && c.failsWith(verdict.LinkAdvertised)
+}
+
+func (c *Connection) oneRoute() any { return c.failsWith(verdict.LinkOneRoute) }
 
 func (c *Connection) because() any {
 	because := c.Because

@@ -4,6 +4,7 @@
 // links is built from these:
 //
 //   - netpol evaluates NetworkPolicies.
+//   - entrypoint lists the node ports, load balancers and Ingresses that expose a Service.
 //   - proxyconfig selects the Sidecar resource of a pod, and closes its idle HBONE tunnels.
 //   - multicluster locates a pod in a mesh of several clusters and networks.
 //   - fields lists the fields that links models. Any other field makes its answer unknown.

@@ -39,6 +39,8 @@ var meshEdits = []edit{
 	{rule: "mesh/destination-rule-without-mtls", deployment: "zookeeper",
 		old: "mode: ISTIO_MUTUAL", new: "mode: DISABLE"},
 	{rule: "mesh/exposed-without-gateway", deployment: "kraft-exposed", without: "VirtualService kafka-outside", at: "sluice.dev/expose"},
+	{rule: "mesh/external-client-cut-off", deployment: "strimzi-outside", old: "        type: internal\n", at: "class: istio",
+		new: "        type: ingress\n        configuration: {class: istio, bootstrap: {host: events.example.com}, hostTemplate: 'events-{nodeId}.example.com'}\n"},
 	{rule: "mesh/filter-not-in-proxy", deployment: "zookeeper-filter",
 		old: "network.zookeeper_proxy.v3.ZooKeeperProxy", new: "network.kafka_broker.v3.KafkaBroker"},
 	{rule: "mesh/gateway-to-inside-names", deployment: "strimzi-gateway",

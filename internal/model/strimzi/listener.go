@@ -1,6 +1,7 @@
 package strimzi
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -102,11 +103,51 @@ func (l Listener) Services(cluster string) []string {
 }
 
 // BrokerService returns the name of the Service for one broker of a listener that is not internal.
-func (l Listener) BrokerService(g *Group, id int64) string {
-	if l.legacyExternal() {
-		return g.PodName(id)
+func (l Listener) BrokerService(g *Group, id int64) string { return l.ServiceOf("", g.PodName(id)) }
+
+// ServiceOf is BrokerService for a pod, or Bootstrap if pod is empty.
+func (l Listener) ServiceOf(cluster, pod string) string {
+	switch at := strings.LastIndexByte(pod, '-'); {
+	case pod == "":
+		return l.Bootstrap(cluster)
+	case l.legacyExternal(), at < 0:
+		return pod
+	default:
+		return pod[:at] + "-" + l.Name + pod[at:]
 	}
-	return fmt.Sprintf("%s-%s-%d", g.Workload.Name, l.Name, id)
+}
+
+// NodeID returns the ID in the name of a node's pod.
+func NodeID(pod string) int64 {
+	id, _ := strconv.ParseInt(pod[strings.LastIndexByte(pod, '-')+1:], 10, 64)
+	return id
+}
+
+// ServiceConfig returns the item of configuration.brokers for a pod, or configuration.bootstrap if pod is
+// empty. It may be nil.
+func (l Listener) ServiceConfig(pod string) *document.Node {
+	if pod == "" {
+		return l.Node.At("configuration", "bootstrap")
+	}
+	for _, broker := range l.Node.At("configuration", "brokers").Items() {
+		if number, ok := broker.Get("broker").Int(); ok && number == NodeID(pod) {
+			return broker
+		}
+	}
+	return nil
+}
+
+// Host returns the host of the Ingress or Route of a pod, or of the bootstrap Service if pod is empty. It
+// returns "" if the listener sets none.
+func (l Listener) Host(pod string) string {
+	if host := l.ServiceConfig(pod).Get("host").Text(); host != "" || pod == "" {
+		return host
+	}
+	return l.render("hostTemplate", NodeID(pod), pod)
+}
+
+func (l Listener) render(template string, id int64, pod string) string {
+	return strings.NewReplacer("{nodeId}", strconv.FormatInt(id, 10), "{nodePodName}", pod).Replace(l.Node.At("configuration", template).Text())
 }
 
 // override returns a field of configuration.brokers for one broker, or nil.
@@ -128,8 +169,7 @@ func (l Listener) AdvertisedHost(g *Group, id int64) string {
 	if len(g.IDs) == 0 {
 		pod = workload.HiddenPart
 	}
-	template := l.Node.At("configuration", "advertisedHostTemplate").Text()
-	return strings.NewReplacer("{nodeId}", strconv.FormatInt(id, 10), "{nodePodName}", pod).Replace(template)
+	return l.render("advertisedHostTemplate", id, pod)
 }
 
 // advertisedPort is unknown for a template that cannot be evaluated, and for a node port that
@@ -151,8 +191,8 @@ func (l Listener) advertisedPort(id int64) (port int64, known bool) {
 	}
 }
 
-// Advertised returns the HOST:PORT that the group's first broker advertises on a listener, or "" if
-// the resource does not determine it.
+// Advertised returns the HOST:PORT that the group's first broker advertises on a listener, with
+// placeholders for what the cluster assigns. It returns "" if that depends on unknown node IDs.
 func (m *Model) Advertised(g *Group, l Listener) string {
 	var id int64
 	if len(g.IDs) > 0 {
@@ -171,8 +211,10 @@ func (m *Model) AdvertisedBy(g *Group, l Listener, id int64) string {
 	host := l.AdvertisedHost(g, id)
 	switch {
 	case host != "":
+	case l.Type == "nodeport":
+		host = workload.NodeIPHost
 	case !l.InCluster():
-		return ""
+		host = cmp.Or(l.Host(g.PodName(id)), workload.HiddenPart)
 	case l.Internal():
 		host = g.PodName(id) + "." + m.host(m.Object.Name+headlessSuffix)
 	default:

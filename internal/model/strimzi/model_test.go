@@ -137,7 +137,7 @@ func TestAdvertisedAddresses(t *testing.T) {
 	for listener, want := range map[string]string{
 		`type: internal`:     "orders-hot-4.orders-kafka-brokers.bus.svc:9094",
 		`type: cluster-ip`:   "orders-hot-edge-4.bus.svc:9094",
-		`type: loadbalancer`: "",
+		`type: loadbalancer`: "${?}:9094",
 		`type: cluster-ip, configuration: {advertisedHostTemplate: "{nodePodName}.example.org", advertisedPortTemplate: "443"}`:                                      "orders-hot-4.example.org:443",
 		`type: cluster-ip, configuration: {advertisedHostTemplate: example.org, advertisedPortTemplate: "30000 + ({nodeId} - 1) * 10"}`:                              "example.org:30030",
 		`type: ingress, configuration: {advertisedHostTemplate: "b{nodeId}.example.org"}`:                                                                            "b4.example.org:443",

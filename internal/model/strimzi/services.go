@@ -114,12 +114,7 @@ func (m *Model) BrokerServices() (all []surroundings.Object) {
 			}
 			for _, id := range g.IDs {
 				selector := document.View(append(m.Selector(Node).Entries(), text(podNameLabel, g.PodName(id)))...)
-				var configured *document.Node
-				for _, broker := range port.Declared.Node.At("configuration", "brokers").Items() {
-					if number, ok := broker.Get("broker").Int(); ok && number == id {
-						configured = broker.Get("labels")
-					}
-				}
+				configured := port.Declared.ServiceConfig(g.PodName(id)).Get("labels")
 				all = append(all, m.service(port.Declared.BrokerService(g, id), m.serviceLabels("perPodService", configured), selector, false, port))
 			}
 		}

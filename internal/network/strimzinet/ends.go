@@ -85,7 +85,6 @@ func Replicas(m *strimzi.Model, g *strimzi.Group, running []workload.Replica) (a
 	}
 	for _, pod := range running {
 		one := links.Replica{Replica: pod, Advertised: map[int]string{}}
-		id, _ := strconv.ParseInt(pod.Name[strings.LastIndexByte(pod.Name, '-')+1:], 10, 64)
 		if one.Hostname == "" {
 			one.Hostname, one.Subdomain = pod.Name, m.Subdomain(g)
 		}
@@ -94,7 +93,7 @@ func Replicas(m *strimzi.Model, g *strimzi.Group, running []workload.Replica) (a
 			if port.Declared != nil {
 				listener = *port.Declared
 			}
-			one.Advertised[port.Number] = m.AdvertisedBy(g, listener, id)
+			one.Advertised[port.Number] = m.AdvertisedBy(g, listener, strimzi.NodeID(pod.Name))
 		}
 		all = append(all, one)
 	}
