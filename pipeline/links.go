@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"context"
+	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -118,6 +119,13 @@ func (p *Pipeline) advertised(ctx context.Context, w *workload.Workload, state s
 	complete := false
 	if process := brokerOf(p.catalogue.Recognise(ctx, replica.Apply(w.Root, namespace), namespace, state)); process != nil {
 		byName, complete = process.Advertised(replica.FQDN(namespace))
+		if legacy := broker.Of(process).LegacyAdvertised(); legacy != nil {
+			port := workload.HiddenPart
+			if legacy.Port != 0 {
+				port = strconv.Itoa(legacy.Port)
+			}
+			byName, complete = map[string]string{legacy.Name: net.JoinHostPort(legacy.Host, port)}, true
+		}
 	}
 	byPort := map[int]string{}
 	for i := range ports {

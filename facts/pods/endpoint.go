@@ -67,6 +67,9 @@ func (p *process) kafkaEndpoints() []endpoint {
 	if all != nil {
 		return all
 	}
+	if port := p.brokerConfig().LegacyPort(); port != 0 {
+		return []endpoint{{process: p, port: port, serves: servesKafka, listener: "PLAINTEXT", certain: true}}
+	}
 	for _, name := range slices.Sorted(maps.Keys(p.Distribution.Ports)) {
 		all = append(all, endpoint{process: p, port: p.Distribution.Ports[name], serves: servesKafka, quorum: name == "controller" && p.Controller})
 	}

@@ -150,8 +150,12 @@ func (c *Config) Protocols() (protocols workload.Protocols, known bool) {
 	return c.process.Protocols(workload.ReadListeners(c.Value(ListenersProperty).Written()))
 }
 
-// Advertised returns the entries of advertised.listeners as they are written.
+// Advertised returns the entries of advertised.listeners as they are written, or else the result of
+// LegacyAdvertised.
 func (c *Config) Advertised() []workload.Listener {
+	if legacy := c.LegacyAdvertised(); legacy != nil {
+		return []workload.Listener{*legacy}
+	}
 	return workload.ReadListeners(c.Value(AdvertisedProperty).Written())
 }
 

@@ -231,8 +231,8 @@ func (v *validator) effectiveAdvertised() (e endpoints, property string) {
 	if value := v.value(AdvertisedProperty); !value.Set && !value.Unknown {
 		e, property = v.listeners, ListenersProperty
 		// Before Kafka 3.0, these properties replace the listeners.
-		for _, legacy := range []string{"advertised.host.name", "advertised.port"} {
-			e.known = e.known && (v.version >= 30000 || v.value(legacy).IsEmpty())
+		for _, legacy := range []string{legacyHostProperty, legacyPortProperty} {
+			e.known = e.known && (v.version >= withoutLegacyListener || v.value(legacy).IsEmpty())
 		}
 	}
 	names, known := v.controllerListeners()
