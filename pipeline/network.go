@@ -102,6 +102,9 @@ func (m *Member) IsServer() bool { return m.server != nil && len(m.server.Ports)
 // Names returns all objects by which a user may refer to the member.
 func (m *Member) Names() []verdict.Object {
 	names := []verdict.Object{m.Named()}
+	if m.scales.Kind != "" { // the list of connections shows KEDA's operator
+		names = append(names, m.Object)
+	}
 	if m.strimzi != nil {
 		names = append(names, m.strimzi.aliases...)
 	}
