@@ -52,7 +52,10 @@ the spec of the client's pod until that is replaced.
 Exit codes:
   0  yes
   1  no
-  2  unknown, invalid usage or unreadable input`,
+  2  unknown, invalid usage or unreadable input
+
+In the list, Kafka outside the cluster does not affect the exit code if the
+mesh allows the connection, although its answer is unknown.`,
 		Example: `  # Find out why a Deployment cannot reach its brokers
   sluice can-connect deploy/checkout -n shop
 
@@ -123,7 +126,9 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	}
 	sortConnections(all)
 	err = q.write(all, nil, false)
-	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool { return isOther(one) && one.Answer == mesh.Unknown }), &outcome, err)
+	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool {
+		return one.Answer == mesh.Unknown && (isOther(one) || leavesCluster(one))
+	}), &outcome, err)
 }
 
 // connections traces all that the members of a network make.

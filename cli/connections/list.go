@@ -28,6 +28,13 @@ func (q *options) writeRows(all []*pipeline.Connection, merge bool) error {
 	return q.WriteTable(header, rows)
 }
 
+// leavesCluster reports whether only the listener of a host outside the cluster leaves a connection open.
+// No input can settle that, so it would fail every run.
+func leavesCluster(c *pipeline.Connection) bool {
+	at := slices.IndexFunc(c.Hops, func(hop links.Hop) bool { return hop.Answer != mesh.Yes })
+	return c.External && at >= 0 && c.Hops[at].Name == "listener"
+}
+
 // writeList prints a row for each connection to Kafka or ZooKeeper, and one line for all others.
 func (q *options) writeList(all []*pipeline.Connection) error {
 	if listed := slices.DeleteFunc(slices.Clone(all), isOther); len(listed) > 0 {
