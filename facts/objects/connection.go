@@ -69,6 +69,9 @@ var connectionTable = []facts.Row{
 	facts.Text("in_mesh", facts.Answers,
 		"whether the client has a sidecar",
 		(*Connection).inMesh, (*Connection).place),
+	facts.Boolean("istio_seen",
+		"whether the client has a sidecar or is in ambient mode",
+		func(c *Connection) any { return c.From.Proxy.Meshed() == mesh.Yes }, (*Connection).place),
 	facts.MeshMode("the client", func(c *Connection) mesh.Mode { return c.From.Proxy.Mode() }, (*Connection).place),
 }
 

@@ -38,6 +38,9 @@ var meshFacts = []facts.Row{
 	facts.Boolean("service_links",
 		"whether service links are enabled, which is the default",
 		(*process).serviceLinks, (*process).serviceLinksPlace),
+	facts.Boolean("service_links_patched",
+		"whether service links are only disabled by a change that Sluice makes, and not in the manifest",
+		(*process).serviceLinksPatched, (*process).container),
 	facts.Text("service_links_harm", []string{"ignored", "become-settings", "stop-start"},
 		"the effect of service link variables such as KAFKA_PORT on the image",
 		(*process).serviceLinksHarm, (*process).container),
@@ -151,6 +154,11 @@ func (p *process) proxyDrainSeconds() any {
 
 func (p *process) serviceLinks() any {
 	return !p.Pod.At("spec", "enableServiceLinks").IsFalse()
+}
+
+func (p *process) serviceLinksPatched() any {
+	links := p.Pod.At("spec", "enableServiceLinks")
+	return links.IsFalse() && p.Container.Source.Written && (!links.Source.Written || links.Source.Replaced)
 }
 
 func (p *process) serviceLinksPlace() facts.Place {

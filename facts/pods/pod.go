@@ -2,6 +2,7 @@ package pods
 
 import (
 	"context"
+	"slices"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
@@ -28,6 +29,8 @@ type pod struct {
 	configErr error
 	// keepsIdleTunnels is whether the sidecar is known to leave idle HBONE tunnels open.
 	keepsIdleTunnels func() bool
+	// hasIstioObjects is whether the input has a mesh config or an object of Istio's APIs.
+	hasIstioObjects func() bool
 	policies
 	// neighbors are all known Services in the namespace, and services are those that select the
 	// pod. The lists are complete for a live cluster but may be partial for manifests.
@@ -130,6 +133,9 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 	}
 	p.keepsIdleTunnels = func() bool {
 		return proxyconfig.KeepsIdleTunnels(ctx, w.Sidecar, w.Object.Namespace, state) == mesh.Yes
+	}
+	p.hasIstioObjects = func() bool {
+		return whole.Config != nil || slices.ContainsFunc(istioKinds, func(kind surroundings.Kind) bool { return len(state.NamespacesWith(kind, "")) > 0 })
 	}
 	p.policies = policiesOf(ctx, w, state)
 	p.resolve = func(host string) (mesh.Host, surroundings.Knowledge) {

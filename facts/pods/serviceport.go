@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // servicePortTable holds the facts about a Service port.
@@ -20,6 +21,9 @@ var servicePortTable = []facts.Row{
 	facts.Text("in_mesh", []string{"yes", "no", "unknown"},
 		"whether the pods behind it have a sidecar",
 		(*servicePort).inMesh, (*servicePort).root),
+	facts.Boolean("istio_seen",
+		"whether the pods behind it have a sidecar, or the input has a mesh config or one of Istio's objects",
+		(*servicePort).istioSeen, (*servicePort).root),
 	facts.MeshMode("the pods behind it", func(s *servicePort) mesh.Mode { return s.membership.Mode() }, (*servicePort).root),
 	facts.Number("port",
 		"the port number",
@@ -168,3 +172,10 @@ func (s *servicePort) clientTLSPlace() facts.Place {
 	}
 	return s.numberPlace()
 }
+
+var istioKinds = []surroundings.Kind{
+	surroundings.PeerAuthentication, surroundings.DestinationRule, surroundings.AuthorizationPolicy, surroundings.Sidecar,
+	surroundings.EnvoyFilter, surroundings.Gateway, surroundings.VirtualService, surroundings.ServiceEntry,
+}
+
+func (s *servicePort) istioSeen() any { return s.membership.Answer == mesh.Yes || s.hasIstioObjects() }

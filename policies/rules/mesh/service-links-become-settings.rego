@@ -25,7 +25,7 @@ package sluice.mesh
 #     Service exists, Confluent images fail to start, which is an error, and the official image
 #     discards its built-in config as soon as any such variable is set. If no matching Service
 #     is found, the severity is info: creating one later would break the pod at its next
-#     restart.
+#     restart. It is also info if the pod only starts because Sluice disables service links.
 #   fix: |
 #     Set enableServiceLinks: false in the pod spec. If the pod uses variables such as
 #     ZOOKEEPER_SERVICE_HOST, first replace them with the Service name.
@@ -72,4 +72,15 @@ findings contains {
 	input.service_links_harm == "stop-start"
 	input.link_service_seen == "unknown"
 	input.service_links == true
+}
+
+findings contains {
+	"rule": "mesh/service-links-become-settings",
+	"fact": "service_links_patched",
+	"severity": "info",
+	"message": sprintf("without Sluice's webhook or sluice inject, Service %s makes Kubernetes set %s, which prevents this image from starting", [input.link_service, input.link_variable]),
+} if {
+	input.service_links_patched == true
+	input.service_links_harm == "stop-start"
+	input.link_service_seen == "yes"
 }

@@ -44,3 +44,10 @@ test_service_links_become_settings_ignores_headless_service if {
 	count(service_links_become_settings_findings({"service_links": true, "link_service_seen": "no"})) == 0
 	count(service_links_become_settings_findings({"service_links": true, "link_service_seen": "no", "service_links_harm": "stop-start"})) == 0
 }
+
+test_service_links_reports_a_pod_that_needs_the_webhook if {
+	patched := {"service_links": false, "service_links_patched": true, "service_links_harm": "stop-start", "link_service_seen": "yes"}
+	some finding in mesh.findings with input as object.union(clean.broker, patched)
+	finding.severity == "info"
+	contains(finding.message, "without Sluice's webhook")
+}

@@ -20,7 +20,7 @@ package sluice.mesh
 #     Kafka and ZooKeeper clients send first and their requests do not look like HTTP, so
 #     detection works, at a small cost per connection. Proxies older than istiod have been
 #     observed to reject such connections. Port names such as client, broker or leader-election
-#     do not select a protocol.
+#     do not select a protocol. Ports are not reported if nothing in the input shows Istio.
 #   fix: |
 #     Prefix the port name with tcp-, as in tcp-kafka, or set appProtocol: tcp.
 #   versions: All Istio versions. appProtocol is supported since 1.8.
@@ -35,4 +35,5 @@ findings contains {
 	input.serves != ""
 	input.serves != "http"
 	input.in_mesh != "no"
+	input.istio_seen == true
 }

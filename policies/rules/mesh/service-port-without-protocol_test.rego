@@ -30,3 +30,5 @@ test_service_port_without_protocol_only_applies_to_client_sidecars if {
 }
 
 test_service_port_without_protocol_ignores_pod_outside_mesh if count(sniffed_port_findings({"in_mesh": "no"})) == 0
+
+test_service_port_without_protocol_needs_a_sign_of_istio if count(sniffed_port_findings({"in_mesh": "unknown", "istio_seen": false})) == 0
