@@ -14,7 +14,9 @@ package sluice.mesh
 #   since: "0.3"
 #   proves: outage
 #   symptom: |
-#     Connection to node 0 (node.example.com/203.0.113.7:32400) could not be established. Node may not be available.
+#     Failed to resolve 'kafka-0.kafka-headless.events.svc.cluster.local:9092': nodename nor servname provided, or not known
+#   signs:
+#     - 'Failed to resolve ....svc...: nodename nor servname provided'
 #   cause: |
 #     Typical causes are an advertised name that only resolves in the cluster, an advertised port
 #     that the broker's Service does not have, one Service for several brokers, and STRICT mTLS or a
