@@ -177,7 +177,7 @@ func (c *Connection) checkRouter(ctx context.Context, e *entryPoint, to Address)
 		c.assume("no Gateway outside these files routes the hostnames")
 		return outcome{
 			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkGatewayTLS, Message: "ingress class " + class, In: e.In, Node: e.Class},
-			because: fmt.Sprintf("a listener of type ingress needs TLS passthrough, which Istio does not offer for an Ingress of class %s", class),
+			because: "a listener of type ingress needs TLS passthrough, which Istio does not offer for an Ingress of class " + class,
 			fix:     "route each of the listener's hosts to its Service with a Gateway in tls.mode PASSTHROUGH and a VirtualService, or set class to that of an ingress controller with TLS passthrough",
 		}
 	}

@@ -64,15 +64,9 @@ func (c *Connection) ownEntryPoints(ctx context.Context, a *advertisement) []*en
 // is not certain.
 func (c *Connection) entryPointFor(ctx context.Context, a *advertisement) (e *entryPoint, doubt outcome) {
 	own, all := c.ownEntryPoints(ctx, a), c.path.ingress.entryPoints(ctx, c.world.Tracer)
-	to := a.Address
-	if l, ok := a.broker.strimziListener(a.listening); ok && !l.InCluster() && len(own) > 0 && a.broker.each {
-		// Strimzi reads what the listener does not set from the broker's Service, so any value is right.
-		if to.Port == 0 && l.Type == "nodeport" {
-			to.Port = own[0].Port
-		}
-		if to.Port == own[0].Port && (to.Port == 0 || to.Host == "") {
-			return own[0], outcome{}
-		}
+	to, derived := a.withDerivedPort(own)
+	if derived {
+		return own[0], outcome{}
 	}
 	listens := func(e *entryPoint) bool {
 		if e.RoutesByName() && c.path.entry != nil && c.path.entry.RoutesByName() { // one proxy has both addresses
@@ -103,6 +97,19 @@ func (c *Connection) entryPointFor(ctx context.Context, a *advertisement) (e *en
 		}
 	}
 	return nil, outcome{}
+}
+
+// withDerivedPort returns the address with the node port that Strimzi reads from the broker's Service. derived
+// is true if the rest is unknown and also read from there, so that any value is right.
+func (a *advertisement) withDerivedPort(own []*entryPoint) (to Address, derived bool) {
+	l, ok := a.broker.strimziListener(a.listening)
+	if to = a.Address; !ok || l.InCluster() || len(own) == 0 || !a.broker.each {
+		return to, false
+	}
+	if to.Port == 0 && l.Type == "nodeport" {
+		to.Port = own[0].Port
+	}
+	return to, to.Port == own[0].Port && (to.Port == 0 || to.Host == "")
 }
 
 func (c *Connection) bootstrapAddress() Address {

@@ -45,11 +45,12 @@ spec:
 }
 
 // exposingServices returns a bootstrap Service and one for each broker. # in spec stands for 9, 0 and 1.
-func exposingServices(name, spec string) (text string) {
+func exposingServices(name, spec string) string {
+	var text strings.Builder
 	for digit, selector := range map[string]string{"9": "app: " + name, "0": "statefulset.kubernetes.io/pod-name: " + name + "-0", "1": "statefulset.kubernetes.io/pod-name: " + name + "-1"} {
-		text += fmt.Sprintf("---\n{apiVersion: v1, kind: Service, metadata: {name: %s-out-%s, namespace: data}, spec: {selector: {%s}, %s}}\n", name, digit, selector, strings.ReplaceAll(spec, "#", digit))
+		fmt.Fprintf(&text, "---\n{apiVersion: v1, kind: Service, metadata: {name: %s-out-%s, namespace: data}, spec: {selector: {%s}, %s}}\n", name, digit, selector, strings.ReplaceAll(spec, "#", digit))
 	}
-	return text
+	return text.String()
 }
 
 // exposedStrimzi returns a Kafka resource with two brokers and one listener on port 9094.
