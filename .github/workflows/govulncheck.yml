@@ -1,7 +1,4 @@
 # Looks for known vulnerabilities in the code that Sluice calls, with the Go version of a release.
-#
-# govulncheck does not know that github.com/DataDog/datadog-agent/pkg/template is a fork of text/template
-# and html/template. Check advisories for those two packages against the fork by hand.
 name: govulncheck
 on:
   schedule:
