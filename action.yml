@@ -24,6 +24,9 @@ inputs:
   fail-on:
     description: Lowest severity that fails the job (error, warning, info or never)
     default: error
+  fail-on-unread:
+    description: Whether the job fails if something was not read or not decided (true or false)
+    default: "false"
   sarif:
     description: SARIF file to write for code scanning, if any
     default: ""
@@ -112,6 +115,7 @@ runs:
         SETTINGS: ${{ inputs.settings }}
         BASELINE: ${{ inputs.baseline }}
         FAIL_ON: ${{ inputs.fail-on }}
+        FAIL_ON_UNREAD: ${{ inputs.fail-on-unread }}
         SARIF: ${{ inputs.sarif }}
       run: |
         if [[ ! $FILES$KUSTOMIZE =~ [^[:space:]] ]]; then
@@ -119,6 +123,7 @@ runs:
           exit 2
         fi
         flags=(--fail-on "$FAIL_ON" --complete="$COMPLETE" -o github -o "markdown=$GITHUB_STEP_SUMMARY")
+        if [ "$FAIL_ON_UNREAD" = true ]; then flags+=(--fail-on-unread); fi
         if [ -n "$SETTINGS" ]; then flags+=(--settings "$SETTINGS"); fi
         if [ -n "$BASELINE" ]; then flags+=(--baseline "$BASELINE"); fi
         if [ -n "$SARIF" ]; then flags+=(-o "sarif=$SARIF"); fi

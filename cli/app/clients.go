@@ -117,6 +117,9 @@ func (r *Review) eachObjectIn(ctx context.Context, in *Input, file *document.Fil
 			r.noteUnread(in, doc, &unread)
 		}
 		for root := range workload.Objects(doc.Root) {
+			if in.environment != nil && in.environment.Renders(root) {
+				continue // its workloads stand for it
+			}
 			visit(pipeline.Request{Root: r.moved.Restart(ctx, root, r.app.Namespace), Document: doc, Namespace: r.app.Namespace}, own)
 		}
 	}
