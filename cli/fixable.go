@@ -45,6 +45,7 @@ func (f *fixCollector) addEnvironment(ctx context.Context, environment *app.Envi
 	quiet := f.Quiet()
 	quiet.Inputs(arguments) // for the files that it skips
 	quiet.Use(environment)
+	quiet.DoubtCharts(environment)
 	if err := f.startPass(ctx, environment); err != nil {
 		return err
 	}

@@ -62,9 +62,12 @@ func (a *App) Inputs(arguments []string) []*Input {
 	return all
 }
 
-// mayHoldManifests selects the entries of a directory that are skipped with a warning.
+// hiddenManifests are the hidden directories in which projects keep manifests.
+var hiddenManifests = []string{".k8s", ".kubernetes", ".helm", ".deploy", ".manifests", ".kustomize", ".argocd", ".flux"}
+
+// mayHoldManifests selects the skipped entries of a directory that are listed.
 func mayHoldManifests(path string, entry fs.DirEntry) bool {
-	return PacksManifests(entry.Name()) || linksToDirectory(path, entry)
+	return entry.IsDir() || PacksManifests(entry.Name()) || linksToDirectory(path, entry)
 }
 
 // PacksManifests reports whether a file name is that of an archive or a compressed manifest.
@@ -73,15 +76,17 @@ func PacksManifests(name string) bool {
 	return packed && (inner == "" || isManifest(inner))
 }
 
-// noteSkipped lists archives, compressed manifests and links to directories. kubectl does not read them
-// either. The package of a chart's dependency is read with that chart.
+// noteSkipped lists archives, compressed manifests, hidden directories and links to directories.
+// The package of a chart's dependency is read with that chart.
 func (a *App) noteSkipped(paths []string) {
 	for _, path := range paths {
 		if _, err := os.Stat(filepath.Join(path, "..", "..", "Chart.yaml")); err == nil && filepath.Base(filepath.Dir(path)) == "charts" {
 			continue
 		}
-		item := unread.Item{File: path, Message: "an archive or compressed file in a directory is not read", Remedy: "unpack or name it, or skip it with --exclude"}
-		if inner, packed := input.Packed(path); !packed {
+		item := unread.Item{File: path, Message: "an archive or compressed file in a directory is not read", Remedy: "unpack or name it, or skip it with --exclude", Skipped: true}
+		if inner, packed := input.Packed(path); strings.HasPrefix(filepath.Base(path), ".") {
+			item.Message, item.Remedy, item.Scope = "a hidden directory is not read", "name it too, or skip it with --exclude", unread.Anything("")
+		} else if !packed {
 			item.Message, item.Remedy, item.Scope = "a link to a directory is not followed", "name it too, or skip it with --exclude", unread.Anything("")
 			if target, err := filepath.EvalSymlinks(path); err != nil || slices.ContainsFunc(a.directories, func(top string) bool { return IsWithin(target, top) }) {
 				item.Scope = unread.Scope{} // its files are read under their own names
@@ -132,7 +137,10 @@ func (a *App) walk(top, directory string, found func(*Input), other func(path st
 	for _, entry := range entries {
 		path := filepath.Join(directory, entry.Name())
 		switch {
-		case strings.HasPrefix(entry.Name(), "."), a.excluded.match(top, path):
+		case a.excluded.match(top, path):
+		case entry.IsDir() && slices.Contains(hiddenManifests, entry.Name()):
+			other(path, entry)
+		case strings.HasPrefix(entry.Name(), "."):
 		case entry.IsDir():
 			a.walk(top, path, found, other)
 		case (isManifest(entry.Name()) || overlay.IsKustomization(path)) && !linksToDirectory(path, entry):

@@ -8,6 +8,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -78,7 +79,7 @@ func (a *App) discover(ctx context.Context, inputs []*Input, contents map[string
 	defer end()
 	options := discovery.Options{
 		Namespace: a.Namespace, Context: a.ContextFiles, Copies: a.copies, Contents: contents,
-		Read: readQuietly, Excluded: a.isExcluded, StandIn: strimzi.OperatorOfChart, Progress: progress.file,
+		Excluded: a.isExcluded, StandIn: strimzi.OperatorOfChart, Progress: progress.file,
 	}
 	given := map[inputKey]*Input{}
 	for _, in := range inputs {
@@ -90,6 +91,24 @@ func (a *App) discover(ctx context.Context, inputs []*Input, contents map[string
 			}
 		}
 		options.Sources = append(options.Sources, source)
+	}
+	cached := 0
+	var reading sync.Mutex // positions are traced during the review, which is parallel
+	options.Read = func(name string) *document.File {
+		reading.Lock()
+		defer reading.Unlock()
+		in := given[inputKey{name: name}]
+		if in == nil || !in.regular {
+			return readQuietly(name)
+		}
+		file, err := a.peek(ctx, in)
+		if err != nil {
+			return document.NewFile(name, nil) // the review reports it
+		}
+		if in.Kept == nil && cached+len(file.Data) <= maxCachedSize {
+			in.Kept, cached = file, cached+len(file.Data)
+		}
+		return reopen(file)
 	}
 	return discovery.Discover(ctx, options), given
 }
@@ -163,6 +182,26 @@ func (a *App) Use(all ...*Environment) {
 	for _, e := range Deployed(all) {
 		for _, p := range e.Parts {
 			a.Unread().Add(e.Name, p.Unread...)
+			if p.Kind != discovery.Manifests || p.DeclaredBy != "" {
+				a.Unread().Settle(slices.Concat(p.Files, p.Sources, []string{p.Name}))
+			}
+		}
+	}
+}
+
+// DoubtCharts lists the charts that nothing installs, before a command writes policies or evaluates ACLs. Those
+// depend on the release's name, namespace and values, which are only assumed.
+func (a *App) DoubtCharts(e *Environment) {
+	for _, p := range e.Parts {
+		if p.Kind != discovery.Chart || p.DeclaredBy != "" || p.Rendered == nil {
+			continue
+		}
+		file := p.Rendered()
+		if scope := unread.OfText(file.Data, ""); scope.Workloads || scope.Access {
+			a.Unread().Add(e.Name, unread.Item{
+				File: file.Name, Message: "nothing in the input says how this chart is installed", Remedy: "pass the output of helm template " + p.Name + " instead",
+				Scope: unread.Scope{Workloads: scope.Workloads, Access: scope.Access},
+			})
 		}
 	}
 }
@@ -177,6 +216,7 @@ func (a *App) Deployment(ctx context.Context, arguments []string) ([]*Input, err
 	}
 	if all = Deployed(all); len(all) == 1 {
 		a.Use(all...)
+		a.DoubtCharts(all[0])
 		return all[0].Inputs(), nil
 	}
 	var names []string

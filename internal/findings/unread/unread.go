@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // Item is an input that was not read, or a question that was not decided.
@@ -22,6 +23,9 @@ type Item struct {
 	// Environments is empty if the item concerns all of them.
 	Environments []string `json:"environments,omitempty"`
 	Scope        `json:"-"`
+	// Skipped is true if File is an entry that a directory walk left out.
+	Skipped bool `json:"-"`
+	settled bool
 }
 
 // At returns an item for a position.
@@ -77,12 +81,24 @@ func (l *List) Add(environment string, items ...Item) {
 	}
 }
 
+// Settle removes the items about skipped directories and archives from which files have been read after all.
+func (l *List) Settle(read []string) {
+	for _, item := range l.items {
+		if item.Skipped && slices.ContainsFunc(read, func(name string) bool { return input.IsWithin(name, item.File) }) {
+			item.settled = true
+		}
+	}
+}
+
 // All returns the items by position. Those that could change an answer come first.
 func (l *List) All() (all []Item) {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
 	for _, known := range l.items {
 		item := *known
+		if item.settled {
+			continue
+		}
 		if slices.Contains(item.Environments, "") || len(item.Environments) >= l.environments {
 			item.Environments = nil
 		}
