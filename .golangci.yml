@@ -118,6 +118,7 @@ linters:
           files: ["${config-path}/{catalogue,companions,document,facts,links,mesh,mutators,operators,pipeline,policies,script,settings,surroundings,verdict,workload}/**/*.go", "!$test"]
           deny:
             - { pkg: github.com/sluice-dev/sluice/cli, desc: the engine must not import an entry point }
+            - { pkg: github.com/sluice-dev/sluice/internal/cli, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/webhook, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/audit, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/report, desc: only entry points write reports }
@@ -178,12 +179,14 @@ linters:
             - { pkg: github.com/sluice-dev/sluice/internal/demo, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/audit, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/cli, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/internal/cli, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/report, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/webhook, desc: a later layer }
         internal-demo:
           files: ["${config-path}/internal/demo/**.go", "!$test"]
           deny:
             - { pkg: github.com/sluice-dev/sluice/cli, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/internal/cli, desc: a later layer }
         libraries:
           files: ["!$test"]
           deny:

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/input"
 	known "github.com/sluice-dev/sluice/internal/findings/baseline"
 	"github.com/sluice-dev/sluice/report"

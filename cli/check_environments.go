@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	known "github.com/sluice-dev/sluice/internal/findings/baseline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"

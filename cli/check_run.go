@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/report"
 )
@@ -71,7 +71,7 @@ func (r *checkRun) finish(environments []*app.Environment) error {
 		files = r.merged.results(environments)
 	}
 	items := r.Unread().All()
-	if r.reporter.printsText {
+	if r.reporter.prints {
 		r.Unread().Take()
 	}
 	if len(items) > 0 {

@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/pipeline"

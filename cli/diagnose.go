@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/diagnosis"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"

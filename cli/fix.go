@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )

@@ -8,8 +8,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"

@@ -3,8 +3,8 @@ package cli
 import (
 	"fmt"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
 )
 

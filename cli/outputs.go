@@ -13,8 +13,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
 	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/report"
@@ -98,8 +98,8 @@ func (o *outputFlag) Set(text string) error {
 type reports struct {
 	writers []report.Writer
 	files   []*reportFile
-	// printsText is true if the text report goes to standard output.
-	printsText bool
+	// prints is true if one goes to standard output.
+	prints bool
 }
 
 // reportFile is a report that is written to its file once it is complete.
@@ -118,7 +118,7 @@ func (c *checkOptions) openReports(inputs []*app.Input) (*reports, error) {
 	}
 	for _, wanted := range outputs {
 		if wanted.file == "" {
-			all.printsText = wanted.name == formats[0].name
+			all.prints = true
 			all.writers = append(all.writers, wanted.open(c, c.Stdout, c.OutputStyle()))
 			continue
 		}

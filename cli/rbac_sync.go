@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/acl/rbacsync"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
 func rbacSyncCommand(a *app.App) *cobra.Command {

@@ -6,8 +6,8 @@ import (
 	"os"
 	"strings"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/companions"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )

@@ -5,10 +5,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/cli/connections"
 	"github.com/sluice-dev/sluice/cli/rights"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
 // commandGroups lists the top-level commands by the help section they appear in.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/verdict"
 )
 

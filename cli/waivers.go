@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/waivers"

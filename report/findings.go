@@ -37,7 +37,7 @@ func (f *Findings) Write(file File) error {
 	var out bytes.Buffer
 	hidden := f.secrets(file)
 	for i := range file.Objects {
-		findings := file.Objects[i].findings()
+		findings := findingsOf(&file.Objects[i])
 		for j := range findings {
 			f.finding(&out, &file, &findings[j], hidden)
 		}

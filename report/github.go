@@ -33,7 +33,7 @@ var (
 func (g *GitHub) Write(file File) error {
 	var out bytes.Buffer
 	for i := range file.Objects {
-		findings := file.Objects[i].findings()
+		findings := findingsOf(&file.Objects[i])
 		for j := range findings {
 			g.finding(&out, &findings[j])
 		}

@@ -58,7 +58,7 @@ func (r repeats) unique(fingerprint string) string {
 // Write writes the findings of one file.
 func (g *GitLab) Write(file File) error {
 	for i := range file.Objects {
-		findings := file.Objects[i].findings()
+		findings := findingsOf(&file.Objects[i])
 		for j := range findings {
 			finding := &findings[j]
 			// GitLab keeps only one issue per fingerprint.

@@ -75,7 +75,7 @@ func (j *JUnit) begin(out *bytes.Buffer) {
 func (j *JUnit) object(suite *junit.Testsuite, object *Object) {
 	failed := false
 	var output strings.Builder
-	findings := object.findings()
+	findings := findingsOf(object)
 	for i := range findings {
 		finding := &findings[i]
 		at := fmt.Sprintf("%s:%d:%d: %s", finding.File, finding.Line, finding.Column, finding.Severity)

@@ -43,7 +43,7 @@ func (m *Markdown) Write(file File) error {
 	m.unread = append(m.unread, file.Unread...)
 	var out bytes.Buffer
 	for i := range file.Objects {
-		findings := file.Objects[i].findings()
+		findings := findingsOf(&file.Objects[i])
 		for j := range findings {
 			m.finding(&out, &findings[j])
 		}

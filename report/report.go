@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/findings/baseline"
-	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/findings/results"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -22,30 +21,13 @@ type Writer interface {
 }
 
 // File holds the results for one input file.
-type File struct {
-	// Name is the file's name in messages.
-	Name string
-	// Line returns the source line at a location in any file, without its line ending, and the
-	// location's column in the returned text. A long line may be clipped around the location. The
-	// text is empty if it cannot be read. Line may be nil.
-	Line func(at verdict.Location) (text string, column int)
-	// Objects lists the file's objects in order.
-	Objects []Object
-	// Unusable counts the documents, or the file itself, that could not be read.
-	Unusable int
-	// Environments holds where each finding occurs, if the input has several environments.
-	Environments map[verdict.Finding][]baseline.Occurrence
-	// Unread is the run's list of what was not read or not decided. It arrives last, in a File that has nothing
-	// else. UnreadFails is true if it fails the run.
-	Unread      []unread.Item
-	UnreadFails bool
-}
+type File = results.File
 
 // unreadRule stands in the place of a rule in the formats that require one.
 const unreadRule = "sluice/unread"
 
-// findings returns the object's findings sorted by position.
-func (o *Object) findings() []verdict.Finding {
+// findingsOf returns an object's findings sorted by position.
+func findingsOf(o *Object) []verdict.Finding {
 	findings := slices.Clone(o.Verdict.Findings)
 	slices.SortStableFunc(findings, func(a, b verdict.Finding) int {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))
@@ -67,12 +49,7 @@ func (r Rules) fix(finding *verdict.Finding) string {
 }
 
 // Object holds the results for one object.
-type Object struct {
-	Object verdict.Object
-	// Recognised is false for an object that is unrelated to Kafka and ZooKeeper.
-	Recognised bool
-	Verdict    verdict.Verdict
-}
+type Object = results.Object
 
 // Summary holds the totals of a report.
 type Summary struct {

@@ -83,7 +83,7 @@ func (s *SARIF) Write(file File) error {
 			WithLocations([]*sarif.Location{sarif.NewLocation().WithPhysicalLocation(place)}))
 	}
 	for i := range file.Objects {
-		findings := file.Objects[i].findings()
+		findings := findingsOf(&file.Objects[i])
 		for j := range findings {
 			if err := s.results.add(s.result(&findings[j])); err != nil {
 				return err

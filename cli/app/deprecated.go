@@ -1,28 +1,116 @@
+// Package app has the released names of what the commands share.
+//
+// Deprecated: Run commands with cli.Run.
 package app
 
-// Reviewed is an alias of [ReviewedInput].
-//
-// Deprecated: Use [ReviewedInput].
-type Reviewed = ReviewedInput
+import (
+	"context"
+	"io"
 
-// Seen is an alias of [SubjectFacts].
-//
-// Deprecated: Use [SubjectFacts].
-type Seen = SubjectFacts
+	"github.com/spf13/cobra"
 
-// Waived is an alias of [AppliedWaiver].
-//
-// Deprecated: Use [AppliedWaiver].
-type Waived = AppliedWaiver
+	"github.com/sluice-dev/sluice/internal/cli/app"
+)
 
-// Unrendered returns a clause about a kustomization that is not applied to the inputs, or "".
-//
-// Deprecated: Use [Review.Unread].
-func (a *App) Unrendered(inputs []*Input) string {
-	for _, in := range inputs {
-		if in.overlay != "" {
-			return relative(in.overlay) + " was not applied, and may change this connection"
-		}
-	}
-	return ""
+// The released types.
+type (
+	Address       = app.Address
+	App           = app.App
+	AppliedWaiver = app.AppliedWaiver
+	Array         = app.Array
+	Choice        = app.Choice
+	ExitError     = app.ExitError
+	Input         = app.Input
+	Review        = app.Review
+	Reviewed      = app.ReviewedInput
+	ReviewedInput = app.ReviewedInput
+	Screen        = app.Screen
+	Seen          = app.SubjectFacts
+	SubjectFacts  = app.SubjectFacts
+	Tally         = app.Tally
+	Waived        = app.AppliedWaiver
+)
+
+// The released constants.
+const (
+	ExitBrokenPipe  = app.ExitBrokenPipe
+	ExitFindings    = app.ExitFindings
+	ExitInterrupted = app.ExitInterrupted
+	ExitOK          = app.ExitOK
+	ExitUnusable    = app.ExitUnusable
+	Never           = app.Never
+	StandardInput   = app.StandardInput
+)
+
+// ManifestExtensions lists the file extensions that are read from a directory.
+var ManifestExtensions = app.ManifestExtensions
+
+// AtLeastOneFile calls its counterpart in the internal package.
+func AtLeastOneFile(command *cobra.Command, arguments []string) error {
+	return app.AtLeastOneFile(command, arguments)
+}
+
+// Choose calls its counterpart in the internal package.
+func Choose(command *cobra.Command, value *string, flag, shorthand, usage string, words ...string) {
+	app.Choose(command, value, flag, shorthand, usage, words...)
+}
+
+// Complete calls its counterpart in the internal package.
+func Complete(command *cobra.Command, flag string, words ...string) {
+	app.Complete(command, flag, words...)
+}
+
+// CompleteManifests calls its counterpart in the internal package.
+func CompleteManifests(command *cobra.Command, arguments []string, prefix string) ([]string, cobra.ShellCompDirective) {
+	return app.CompleteManifests(command, arguments, prefix)
+}
+
+// Exit calls its counterpart in the internal package.
+func Exit(code int, cause error) error {
+	return app.Exit(code, cause)
+}
+
+// Interruptible calls its counterpart in the internal package.
+func Interruptible[T any](ctx context.Context, read func() (T, error)) (T, error) {
+	return app.Interruptible(ctx, read)
+}
+
+// IsWithin calls its counterpart in the internal package.
+func IsWithin(path, other string) bool {
+	return app.IsWithin(path, other)
+}
+
+// Kind calls its counterpart in the internal package.
+func Kind(text string) string {
+	return app.Kind(text)
+}
+
+// NewChoice calls its counterpart in the internal package.
+func NewChoice(value *string, allowed ...string) *Choice {
+	return app.NewChoice(value, allowed...)
+}
+
+// PacksManifests calls its counterpart in the internal package.
+func PacksManifests(name string) bool {
+	return app.PacksManifests(name)
+}
+
+// ReadFile calls its counterpart in the internal package.
+func ReadFile(name string) ([]byte, error) {
+	return app.ReadFile(name)
+}
+
+// Readable calls its counterpart in the internal package.
+func Readable(name string, err error) error {
+	return app.Readable(name, err)
+}
+
+// Running calls its counterpart in the internal package.
+func Running(run func(ctx context.Context, arguments []string) error) func(*cobra.Command, []string) error {
+	return app.Running(run)
+}
+
+// WriteJSON calls its counterpart in the internal package.
+func WriteJSON(to io.Writer, value any) error {
+	return app.WriteJSON(to, value)
 }

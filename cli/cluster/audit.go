@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/audit"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/verdict"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/audit"
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
 func planCommand(a *app.App) *cobra.Command {

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/sluice-dev/sluice/audit"
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/ops/restart"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
 	"github.com/sluice-dev/sluice/settings"

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/charts"
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/network/probe"
 	"github.com/sluice-dev/sluice/internal/network/probe/ephemeral"
 	"github.com/sluice-dev/sluice/links"

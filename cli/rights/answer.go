@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
 // The answers of can-i.

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"

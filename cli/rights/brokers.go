@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/ops/live"
 )

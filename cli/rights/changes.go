@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
 // changeJSON is one item of the JSON output of who-can --all and acl diff: a group of principals

@@ -4,7 +4,7 @@ package rights
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
 // Commands returns the package's top-level commands.

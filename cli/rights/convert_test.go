@@ -12,9 +12,9 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
 // readBack parses ACLs as the commands do.

@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 

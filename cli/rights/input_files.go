@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
 )

@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/learn"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
 // learnOptions holds the flags of the acl learn command.

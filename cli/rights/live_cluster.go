@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/audit"
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/model/topology"

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"

@@ -13,8 +13,9 @@ import (
 const policyVariable = "STRIMZI_NETWORK_POLICY_GENERATION"
 
 // InferredAnnotation marks a policy that is in no manifest. Its value is the assumption that it rests on.
+// The API server would reject this key, so no real object has it.
 const (
-	InferredAnnotation = "sluice.dev/inferred"
+	InferredAnnotation = "inferred from"
 	inference          = "Strimzi generates NetworkPolicies; its Helm value generateNetworkPolicy or " + policyVariable + " turns that off"
 )
 

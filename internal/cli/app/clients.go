@@ -36,11 +36,17 @@ func (r *Review) Network(ctx context.Context, inputs []*Input, extent pipeline.E
 		return nil, nil, ctx.Err()
 	}
 	network, err := r.Pipeline.Network(ctx, checked, others, extent)
-	if err == nil {
-		r.app.Unread().Add(r.environment, network.MissingConfig(r.Described)...)
+	if err != nil {
+		return nil, nil, err
 	}
-	if err != nil || len(r.moved) == 0 {
-		return network, unread, err
+	for _, member := range checkedMembers(network, checked) {
+		r.noteMissingConfig(ctx, member)
+		if r.app.Judges && r.app.complete {
+			r.noteUnknown(ctx, network, member)
+		}
+	}
+	if len(r.moved) == 0 {
+		return network, unread, nil
 	}
 	before, _, err := r.app.newReview(r.Settings, r.state, r.contextInputs, nil).Network(ctx, inputs, extent)
 	if err != nil {
@@ -66,9 +72,6 @@ func (r *Review) blockedConnections(ctx context.Context, inputs []*Input) (pipel
 		return nil, err
 	}
 	blocked := network.Endings(ctx)
-	if r.app.complete {
-		r.app.Unread().Add(r.environment, network.Undecided(ctx)...)
-	}
 	return blocked, ctx.Err()
 }
 

@@ -1,0 +1,13 @@
+package app
+
+// Unrendered returns a clause about a kustomization that is not applied to the inputs, or "".
+//
+// Deprecated: Use [Review.Unread].
+func (a *App) Unrendered(inputs []*Input) string {
+	for _, in := range inputs {
+		if in.overlay != "" {
+			return relative(in.overlay) + " was not applied, and may change this connection"
+		}
+	}
+	return ""
+}

@@ -1,0 +1,4 @@
+// Package cli groups the code behind the commands in the public cli packages.
+//
+//   - app holds what they share: streams, common flags, inputs and their environments, and exit codes.
+package cli
