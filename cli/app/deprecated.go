@@ -12,24 +12,50 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
-// The released types.
-type (
-	Address       = app.Address
-	App           = app.App
-	AppliedWaiver = app.AppliedWaiver
-	Array         = app.Array
-	Choice        = app.Choice
-	ExitError     = app.ExitError
-	Input         = app.Input
-	Review        = app.Review
-	Reviewed      = app.ReviewedInput
-	ReviewedInput = app.ReviewedInput
-	Screen        = app.Screen
-	Seen          = app.SubjectFacts
-	SubjectFacts  = app.SubjectFacts
-	Tally         = app.Tally
-	Waived        = app.AppliedWaiver
-)
+// Address is an alias of its counterpart in the internal package.
+type Address = app.Address
+
+// App is an alias of its counterpart in the internal package.
+type App = app.App
+
+// AppliedWaiver is an alias of its counterpart in the internal package.
+type AppliedWaiver = app.AppliedWaiver
+
+// Array is an alias of its counterpart in the internal package.
+type Array = app.Array
+
+// Choice is an alias of its counterpart in the internal package.
+type Choice = app.Choice
+
+// ExitError is an alias of its counterpart in the internal package.
+type ExitError = app.ExitError
+
+// Input is an alias of its counterpart in the internal package.
+type Input = app.Input
+
+// Review is an alias of its counterpart in the internal package.
+type Review = app.Review
+
+// Reviewed is an alias of its counterpart in the internal package.
+type Reviewed = app.ReviewedInput
+
+// ReviewedInput is an alias of its counterpart in the internal package.
+type ReviewedInput = app.ReviewedInput
+
+// Screen is an alias of its counterpart in the internal package.
+type Screen = app.Screen
+
+// Seen is an alias of its counterpart in the internal package.
+type Seen = app.SubjectFacts
+
+// SubjectFacts is an alias of its counterpart in the internal package.
+type SubjectFacts = app.SubjectFacts
+
+// Tally is an alias of its counterpart in the internal package.
+type Tally = app.Tally
+
+// Waived is an alias of its counterpart in the internal package.
+type Waived = app.AppliedWaiver
 
 // The released constants.
 const (

@@ -1,5 +1,20 @@
 package app
 
+// Reviewed is an alias of [ReviewedInput].
+//
+// Deprecated: Use [ReviewedInput].
+type Reviewed = ReviewedInput
+
+// Seen is an alias of [SubjectFacts].
+//
+// Deprecated: Use [SubjectFacts].
+type Seen = SubjectFacts
+
+// Waived is an alias of [AppliedWaiver].
+//
+// Deprecated: Use [AppliedWaiver].
+type Waived = AppliedWaiver
+
 // Unrendered returns a clause about a kustomization that is not applied to the inputs, or "".
 //
 // Deprecated: Use [Review.Unread].

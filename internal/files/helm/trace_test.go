@@ -1,7 +1,7 @@
 package helm_test
 
 import (
-	"strings"
+	"bytes"
 	"testing"
 
 	"github.com/sluice-dev/sluice/internal/files/helm"
@@ -22,7 +22,7 @@ func TestPositionsReferToTheTemplateOrTheValues(t *testing.T) {
 	for rendered, want := range map[string]string{
 		"kind: Service": "service.yaml:1:1", "hostPID": "pod.yaml:4:3", "queue-zero": "prod.yaml:2:7", "priority": "pod.yaml:6:3", "hostIPC": "pod.yaml:1:1",
 	} {
-		if got := file.Position(strings.Index(string(text), rendered)).String(); got != want {
+		if got := file.Position(bytes.Index(text, []byte(rendered))).String(); got != want {
 			t.Errorf("%s is at %s, want %s", rendered, got, want)
 		}
 	}

@@ -55,7 +55,7 @@ func Build(from filesys.FileSystem, kustomization string, limit int, restriction
 	}
 	files := &recorder{FileSystem: from, top: root.Join(filepath.Base(kustomization)), left: limit, limit: limit}
 	objects, err := build(files, root.String(), restrictions)
-	if err = cmp.Or(files.failed, err); err != nil {
+	if err := cmp.Or(files.failed, err); err != nil {
 		return built, err
 	}
 	for _, object := range objects.Resources() {

@@ -3,6 +3,7 @@ package discovery
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -57,7 +58,7 @@ func (d *discovery) generate(ctx context.Context, c *declaration, generator *doc
 	for _, kind := range generator.Entries() {
 		switch {
 		case kind.Key == "selector", kind.Get("elementsYaml") != nil, len(kind.At("template", "spec", "source").Entries()) > 0:
-			return nil, fmt.Errorf("a generator has a selector, elementsYaml or a template")
+			return nil, errors.New("a generator has a selector, elementsYaml or a template")
 		case kind.Key == "list":
 			decode(kind.Get("elements"), &all)
 		case kind.Key == "git":

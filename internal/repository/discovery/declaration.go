@@ -160,7 +160,7 @@ func (d *discovery) build(directory string, nested bool, wanted func(below strin
 			bytes.Contains(d.file(path).Data, []byte("apiVersion")):
 			build.Edits.Resources = append(build.Edits.Resources, below)
 		}
-		return nil
+		return nil //nolint:nilerr // the walk of the arguments reports an unreadable directory
 	})
 	return build
 }

@@ -7,6 +7,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
@@ -173,7 +174,7 @@ func (s *splitter) choices(parts []*Part) []string {
 			}
 		}
 		for i := 0; ended && i < len(names); i++ {
-			names[i] = fmt.Sprint(i + 1)
+			names[i] = strconv.Itoa(i + 1)
 		}
 		if slices.ContainsFunc(names, func(name string) bool { return name != names[0] }) {
 			return names

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -74,7 +75,7 @@ func (c *confined) ReadFile(path string) ([]byte, error) {
 	}
 	var k types.Kustomization
 	if len(bytes.TrimSpace(data)) > 0 && k.Unmarshal(data) != nil {
-		return data, nil // for kustomize to report
+		return data, nil //nolint:nilerr // kustomize reports it
 	}
 	k.FixKustomization()
 	if path == top.File {
@@ -204,8 +205,6 @@ func (c *confined) inflate(k *types.Kustomization, file, namespace string) error
 // AddValues merges the content of a values file into values, as helm -f does.
 func AddValues(values map[string]any, data []byte) error {
 	more, err := loader.LoadValues(bytes.NewReader(input.Text(data)))
-	for key, value := range loader.MergeMaps(values, more) {
-		values[key] = value
-	}
+	maps.Copy(values, loader.MergeMaps(values, more))
 	return err
 }

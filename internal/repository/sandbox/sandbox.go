@@ -63,14 +63,14 @@ func serve() int {
 	go func() {
 		for decoder := json.NewDecoder(os.Stdin); ; {
 			job := &Job{}
-			if decoder.Decode(job) != nil {
+			if decoder.Decode(job) != nil { //nolint:musttag // both ends are this program
 				os.Exit(0) // the parent is gone, so a running job must not outlive it
 			}
 			jobs <- job
 		}
 	}()
 	for {
-		if results.Encode((<-jobs).run()) != nil {
+		if results.Encode((<-jobs).run()) != nil { //nolint:musttag // both ends are this program
 			return 1
 		}
 	}
@@ -112,8 +112,8 @@ func (p *Pool) Do(ctx context.Context, job *Job) *Result {
 	}
 	result, running := &Result{}, w
 	timer := time.AfterFunc(p.timeout, func() { _ = running.command.Process.Kill() })
-	if err = w.jobs.Encode(job); err == nil {
-		err = w.results.Decode(result)
+	if err = w.jobs.Encode(job); err == nil { //nolint:musttag // both ends are this program
+		err = w.results.Decode(result) //nolint:musttag // both ends are this program
 	}
 	inTime := timer.Stop()
 	if err == nil && inTime {
@@ -140,7 +140,7 @@ func start(ctx context.Context) (*worker, error) {
 	if err != nil {
 		return nil, err
 	}
-	command := exec.CommandContext(ctx, self) //nolint:gosec // this program
+	command := exec.CommandContext(ctx, self)
 	// Without a PATH, kustomize finds no git, helm or plugin. Templates see none of the user's variables.
 	command.Env = []string{workerVariable + "=1", "PATH="}
 	input, inputErr := command.StdinPipe()
