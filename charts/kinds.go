@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"slices"
 
-	releaseutil "helm.sh/helm/v4/pkg/release/v1/util"
+	"github.com/sluice-dev/sluice/internal/files/helm"
 )
 
 // Kind identifies a kind of Kubernetes object.
@@ -35,7 +35,7 @@ func Kinds() ([]Kind, error) {
 		}
 	}
 	// Kinds that Helm does not list come last, by name.
-	place := func(kind Kind) uint { return uint(slices.Index(releaseutil.InstallOrder, kind.Name)) } // -1 becomes the highest
+	place := func(kind Kind) uint { return uint(slices.Index(helm.InstallOrder(), kind.Name)) } // -1 becomes the highest
 	slices.SortStableFunc(list, func(a, b Kind) int { return cmp.Or(cmp.Compare(place(a), place(b)), cmp.Compare(a.Name, b.Name)) })
 	return list, nil
 }

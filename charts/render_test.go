@@ -262,7 +262,7 @@ func TestKindsIsComplete(t *testing.T) {
 			t.Errorf("%s is among %v", never, known)
 		}
 	}
-	if first, last := known[0], known[len(known)-1]; first != "NetworkPolicy" || last != "ValidatingAdmissionPolicyBinding" {
+	if first, last := known[0], known[len(known)-1]; first != "NetworkPolicy" || last != "ValidatingWebhookConfiguration" {
 		t.Errorf("the first kind is %s and the last %s", first, last)
 	}
 }

@@ -33,6 +33,12 @@ type Manifest struct {
 	Text     string
 }
 
+// InstallOrder returns the kinds that are installed first. The others follow by name. As in Helm 3, that
+// includes the webhook configurations, so nothing is sent to a webhook before all that it needs exists.
+func InstallOrder() []string {
+	return slices.DeleteFunc(slices.Clone(releaseutil.InstallOrder), func(kind string) bool { return strings.HasSuffix(kind, "WebhookConfiguration") })
+}
+
 // Render returns a chart's objects in Helm's install order, followed by its hooks other than tests. The
 // values are not validated against the chart's schema, which may refer to one on the network.
 func Render(c *chart.Chart, release Release, values map[string]any) ([]Manifest, error) {
@@ -54,7 +60,7 @@ func Render(c *chart.Chart, release Release, values map[string]any) ([]Manifest,
 		return nil, err
 	}
 	maps.DeleteFunc(files, func(name, _ string) bool { return path.Base(name) == "NOTES.txt" })
-	hooks, objects, err := releaseutil.SortManifests(files, nil, releaseutil.InstallOrder)
+	hooks, objects, err := releaseutil.SortManifests(files, nil, InstallOrder())
 	if err != nil {
 		return nil, err
 	}
