@@ -113,7 +113,7 @@ func (a *App) discover(ctx context.Context, inputs []*Input, contents map[string
 	return discovery.Discover(ctx, options), given
 }
 
-// reopen returns a file with the same content, whose documents are parsed anew. A review changes them.
+// reopen returns a file with the same content, whose documents are parsed again. A review changes them.
 func reopen(file *document.File) *document.File {
 	if !file.IsGenerated() {
 		return document.NewFile(file.Name, file.Data)
