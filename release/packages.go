@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"text/template" //nolint:depguard // this program is not shipped, so its size does not matter
+	"text/template"
 )
 
 // packageTemplates holds the manifests for package managers, each named after the file it renders.
