@@ -6,20 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // koperator is Koperator, from Banzai Cloud and later Adobe.
 type koperator struct{}
-
-func (koperator) RollCommand(*catalogue.Owner, verdict.Object, catalogue.Role) string { return "" }
 
 func (koperator) Config(resource *document.Node) *broker.Config {
 	if surroundings.KindOf(resource) != surroundings.KoperatorCluster {

@@ -6,16 +6,11 @@
 package operator
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 // Operator models one operator.
@@ -26,9 +21,7 @@ type Operator interface {
 	// Brokers returns each kind of broker pod of a resource, or nil likewise. namespace applies to a
 	// resource that names none.
 	Brokers(ctx context.Context, resource *document.Node, namespace string, state surroundings.Surroundings) []*Pods
-	// RollCommand returns a shell command or comment that makes the operator restart the pods of parent.
-	// It is empty if the operator is not theirs, or has no special way.
-	RollCommand(owner *catalogue.Owner, parent verdict.Object, role catalogue.Role) string
+	roller
 }
 
 var all = []Operator{strimziOperator{}, koperator{}, confluent{}, pravega{}}
@@ -61,37 +54,6 @@ func Brokers(ctx context.Context, resource *document.Node, namespace string, sta
 		}
 	}
 	return nil
-}
-
-// RollCommand returns a shell command, or else a shell comment, that makes the operator of a pod or of
-// a template roll its pods. An operator has checks of its own, and evicting its pods would race with
-// them. The result is empty if they have no operator.
-func RollCommand(w *workload.Workload) string {
-	owner := w.MadeBy()
-	if owner == nil {
-		if parent := workload.ControllerOf(w.Root); parent != nil && w.Pod != w.Root {
-			return fmt.Sprintf("# restart it through the operator of its owner, %s %q", parent.Get("kind").Text(), parent.Get("name").Text())
-		}
-		return ""
-	}
-	parent, role := w.Object, w.Processes[0].Role
-	if w.Pod == w.Root {
-		parent = workload.OwnerOf(w.Root)
-		parent.Namespace = w.Object.Namespace
-	}
-	if !role.Serves() && parent.Kind != podSet {
-		return "" // these pods hold no data, and their workload may be restarted like any other
-	}
-	for _, one := range all {
-		if command := one.RollCommand(owner, parent, role); command != "" {
-			return command
-		}
-	}
-	return fmt.Sprintf("# add or change an annotation in %s of the %s; %s then rolls the pods", cmp.Or(owner.Annotations, "the pod template"), owner.Resource, owner.Operator)
-}
-
-func kubectl(in verdict.Object, arguments string) string {
-	return "kubectl -n " + in.Namespace + " " + arguments
 }
 
 // podsOnly is an operator whose brokers are only known from their pods.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"strings"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
@@ -13,11 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
-
-const podSet = "StrimziPodSet"
 
 // strimziOperator adapts package strimzi, which models much more than the brokers.
 type strimziOperator struct{}
@@ -103,15 +99,4 @@ func (strimziOperator) Brokers(ctx context.Context, resource *document.Node, nam
 		pods = append(pods, &Pods{Services: services, Pod: surroundings.Object{Root: g.Pod}, Listeners: listeners})
 	}
 	return pods
-}
-
-func (strimziOperator) RollCommand(owner *catalogue.Owner, parent verdict.Object, _ catalogue.Role) string {
-	kind := "strimzipodset"
-	if parent.Kind != podSet {
-		if owner.Operator != "Strimzi" {
-			return ""
-		}
-		kind = "statefulset"
-	}
-	return kubectl(parent, "annotate --overwrite "+kind+" "+parent.Name+" strimzi.io/manual-rolling-update=true")
 }
