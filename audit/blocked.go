@@ -6,7 +6,9 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -33,6 +35,7 @@ type blockedSearch struct {
 	blocked  []BlockedWorkload
 	// templates holds the Kafka workloads before admission.
 	templates map[verdict.Object]*workload.Workload
+	read      operator.Lookup
 }
 
 // FindBlocked predicts the next pod of every Kafka workload under the given settings.
@@ -42,7 +45,7 @@ func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]Blocke
 	}
 	s = c.effective(s)
 	state, catalogue := c.state(s), workload.By(s.Catalogue())
-	search := &blockedSearch{c, s, state, pipeline.New(s, state), []BlockedWorkload{}, map[verdict.Object]*workload.Workload{}}
+	search := &blockedSearch{c, s, state, pipeline.New(s, state), []BlockedWorkload{}, map[verdict.Object]*workload.Workload{}, kube.Lookup(ctx, c.reader)}
 	err := c.eachTemplate(ctx, func(root *document.Node) error {
 		w := workload.Outline(root, "")
 		// A StatefulSet may run Kafka even if its new template is not recognized.
@@ -72,7 +75,11 @@ func (b *blockedSearch) checkPod(ctx context.Context, pod *document.Node) error 
 	owner := workload.OwnerOf(pod)
 	next, hasTemplate := b.templates[owner]
 	if !hasTemplate {
-		next = workload.Outline(beforeAdmission(pod), "")
+		original, err := operator.Original(pod, b.read)
+		if err != nil {
+			original = beforeAdmission(pod)
+		}
+		next = workload.Outline(original, "")
 	}
 	why := b.cluster.bypassed(next)
 	if why == "" && !hasTemplate {
@@ -127,7 +134,7 @@ func (c *Cluster) eachTemplate(ctx context.Context, do func(root *document.Node)
 }
 
 // beforeAdmission removes the sidecar and the identity labels from an operator's pod, which then
-// stands in for the template that the operator does not have.
+// stands in for an original that cannot be read.
 func beforeAdmission(pod *document.Node) *document.Node {
 	editor := document.NewEditor(pod)
 	for _, port := range nodeidentity.Ports(pod) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -30,19 +31,21 @@ type Plan struct {
 	Unknown []string `json:"unknown"`
 
 	installed bool
+	// complete lists the workloads about which nothing is unknown. doubts counts the calls of addUnknown.
+	complete []verdict.Object
+	doubts   int
 }
 
 func (p *Plan) addUnknown(what string) {
-	if !slices.Contains(p.Unknown, what) {
-		p.Unknown = append(p.Unknown, what)
-	}
+	p.Unknown = appendNew(p.Unknown, what)
+	p.doubts++
 }
 
 // Step is one workload to restart. All its pods must be ready again before the next step.
 type Step struct {
 	Object verdict.Object `json:"object"`
 	Runs   []string       `json:"runs"`
-	// Pods lists the pods that would change, in restart order.
+	// Pods lists the pods that would change, in restart order unless an operator chooses it.
 	Pods []string `json:"pods"`
 	// Changes lists what would change in those pods.
 	Changes []verdict.Change `json:"changes"`
@@ -56,6 +59,8 @@ type Step struct {
 	Back     []string `json:"back"`
 
 	rank int
+	// unordered is true if an operator chooses the order of the pods.
+	unordered bool
 	// due is the part of Pods that has changes outside shadow mode.
 	due []string
 }
@@ -84,7 +89,8 @@ type planner struct {
 	compared map[*workload.Workload]bool
 }
 
-// MakePlan compares the running pods with their templates after admission.
+// MakePlan compares the running pods with their templates after admission. For a pod of Strimzi or
+// Koperator, the template is the operator's record of that pod.
 func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, error) {
 	blocked, err := FindBlocked(ctx, c, s)
 	if err != nil {
@@ -117,10 +123,11 @@ func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, erro
 	if err := c.eachTemplate(ctx, func(root *document.Node) error { return p.addTemplate(ctx, root) }); err != nil {
 		return nil, err
 	}
-	for _, pod := range p.running {
-		if !p.compared[pod] && isServer(pod) {
-			plan.addUnknown(workload.OwnerOf(pod.Root).String() + " has no pod template that plan can read; sluice audit shows its pods")
-		}
+	if err := p.addOperated(ctx, kube.Lookup(ctx, c.reader)); err != nil {
+		return nil, err
+	}
+	if c.webhook.unread != nil {
+		plan.complete = nil
 	}
 	slices.SortFunc(plan.Steps, func(a, b Step) int {
 		return cmp.Or(cmp.Compare(a.Object.Namespace, b.Object.Namespace), cmp.Compare(a.rank, b.rank), cmp.Compare(a.Object.Name, b.Object.Name))

@@ -12,9 +12,13 @@ import (
 )
 
 // Due returns the pods that a restart would change, by workload. Unlike Step.Pods, it leaves out
-// those whose only changes are in shadow mode.
+// those whose only changes are in shadow mode. A StrimziPodSet or KafkaCluster that is known to need
+// no restart has an empty entry.
 func (p *Plan) Due() map[verdict.Object][]string {
 	due := map[verdict.Object][]string{}
+	for _, object := range p.complete {
+		due[object] = nil
+	}
 	for i := range p.Steps {
 		if step := &p.Steps[i]; len(step.due) > 0 {
 			due[step.Object] = step.due

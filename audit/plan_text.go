@@ -51,7 +51,11 @@ func (p *Plan) WriteText(to io.Writer, style report.Style) error {
 
 func (s *Step) write(out *strings.Builder, style report.Style, number int) {
 	fmt.Fprintf(out, "%s %s\n", style.Heading(fmt.Sprintf("%d. %s", number, s.Object)), style.Faint(strings.Join(s.Runs, ", ")))
-	fmt.Fprintf(out, "   restart order: %s\n", strings.Join(s.Pods, ", "))
+	label := "restart order"
+	if s.unordered {
+		label = "pods"
+	}
+	fmt.Fprintf(out, "   %s: %s\n", label, strings.Join(s.Pods, ", "))
 	for j := range s.Changes {
 		change := &s.Changes[j]
 		what := "would change"

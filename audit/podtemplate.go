@@ -36,7 +36,7 @@ type podTemplate struct {
 	// safely is true if sluice restart can restart them. Otherwise, byOperator may say how their
 	// operator does.
 	safely     bool
-	byOperator string
+	byOperator []string
 }
 
 // addTemplate adds a step for a workload if a restart would change any of its pods.
@@ -49,20 +49,37 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 	for _, pod := range pods {
 		p.compared[pod] = true
 	}
-	if why := p.cluster.exclusionReason(w); why != "" {
-		p.plan.Left = append(p.plan.Left, verdict.Skip{Reason: verdict.AuditNotSent, Message: why, Object: w.Object})
-		return nil
-	}
-	t := &podTemplate{
-		step:     Step{Object: w.Object, Runs: runs(w), rank: rankOf(w)},
-		onDelete: root.At("spec", "updateStrategy", "type").Text() == "OnDelete",
-		missing:  map[verdict.Code]bool{}, running: len(pods), byOperator: operator.RollCommand(w),
-	}
-	t.safely = w.Object.Kind == "StatefulSet" && isServer(w) && t.byOperator == "" &&
-		!slices.ContainsFunc(pods, func(pod *workload.Workload) bool { return workload.ControllerOf(pod.Root) == nil })
-	result, err := p.reviewFor(ctx, pods).Review(ctx, pipeline.Request{Root: root, SkipRules: true, Predict: true, Zoneless: p.cluster.webhook.zoneless})
+	t, err := p.compareAll(ctx, w, pods)
 	if err != nil {
 		return err
+	}
+	if command := operator.RollCommand(w); command != "" {
+		t.byOperator = []string{command}
+	}
+	t.onDelete = root.At("spec", "updateStrategy", "type").Text() == "OnDelete"
+	t.safely = w.Object.Kind == "StatefulSet" && isServer(w) && t.byOperator == nil &&
+		!slices.ContainsFunc(pods, func(pod *workload.Workload) bool { return workload.ControllerOf(pod.Root) == nil })
+	p.addStep(t)
+	return nil
+}
+
+func (p *planner) addStep(t *podTemplate) {
+	if len(t.step.Pods) > 0 && !slices.ContainsFunc(p.plan.Blocked, func(blocked BlockedWorkload) bool { return blocked.Object == t.step.Object }) {
+		p.plan.Steps = append(p.plan.Steps, t.finish())
+	}
+}
+
+// compareAll patches a template as admission would, and compares its running pods with the result.
+func (p *planner) compareAll(ctx context.Context, w *workload.Workload, pods []*workload.Workload) (*podTemplate, error) {
+	root := w.Root
+	t := &podTemplate{step: Step{Object: w.Object, Runs: runs(w), rank: rankOf(w)}, missing: map[verdict.Code]bool{}, running: len(pods)}
+	if why := p.cluster.exclusionReason(w); why != "" {
+		p.plan.Left = appendNewSkip(p.plan.Left, verdict.Skip{Reason: verdict.AuditNotSent, Message: why, Object: w.Object})
+		return t, nil
+	}
+	result, err := p.reviewFor(ctx, pods).Review(ctx, pipeline.Request{Root: root, SkipRules: true, Predict: true, Zoneless: p.cluster.webhook.zoneless})
+	if err != nil {
+		return nil, err
 	}
 	t.changes, t.atInjection = result.Verdict.Changes, skipped(result.Verdict.Skips, verdict.Code.AwaitsProxy)
 	switch {
@@ -73,7 +90,10 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 	case w.WrittenBy() == nil: // the review leaves an operator's object unpatched
 		t.next = p.catalogue.Recognise(ctx, root, "", p.state)
 	}
-	p.plan.Left = append(p.plan.Left, skipped(result.Verdict.Skips, verdict.Code.Unmet)...)
+	for _, skip := range skipped(result.Verdict.Skips, verdict.Code.Unmet) {
+		skip.Object = w.Object
+		p.plan.Left = appendNewSkip(p.plan.Left, skip)
+	}
 	if mountsIdentitySecret(w.Pod) {
 		if err := p.cluster.identitySecret(ctx, w.Object.Namespace).unread; err != nil {
 			p.plan.addUnknown(err.Error())
@@ -82,13 +102,10 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 	for _, pod := range pods {
 		t.step.Warning = cmp.Or(t.step.Warning, modeChange(runningMode(ctx, pod, p.state), w.InMesh(ctx, p.state).Mode()))
 		if err := p.compare(ctx, t, pod); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	if len(t.step.Pods) > 0 && !slices.ContainsFunc(p.plan.Blocked, func(blocked BlockedWorkload) bool { return blocked.Object == w.Object }) {
-		p.plan.Steps = append(p.plan.Steps, t.finish())
-	}
-	return nil
+	return t, nil
 }
 
 // reviewFor returns the pipeline for the template of these pods. If the mesh config is not visible, the
@@ -216,8 +233,8 @@ func (t *podTemplate) commands(pods []string) (commands []string) {
 	switch {
 	case t.safely:
 		return []string{"sluice restart -n " + t.step.Object.Namespace + " " + name}
-	case t.byOperator != "":
-		return []string{t.byOperator}
+	case t.byOperator != nil:
+		return t.byOperator
 	}
 	status := kubectl + "rollout status " + name + " --timeout=30m"
 	if !t.onDelete && len(pods) == t.running {

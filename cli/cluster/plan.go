@@ -19,6 +19,7 @@ func planCommand(a *app.App) *cobra.Command {
 templates, and list the workloads to restart in a safe order: ZooKeeper, then
 controllers, then brokers, one voter at a time. The plan includes rollback
 instructions. Nothing is restarted; sluice restart carries the plan out.
+A pod of Strimzi or Koperator is compared with the operator's record of it.
 
 Changes in shadow mode are included and marked. The plan ends with requested
 changes that a restart would not apply, such as mesh identity on a port that

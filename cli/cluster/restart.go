@@ -39,7 +39,8 @@ preferred leader election, and resumes if you run it again.
 
 WORKLOAD is NAME, statefulset/NAME or NAMESPACE/NAME. If a named StatefulSet has
 the update strategy OnDelete, its pods from older templates are restarted too.
-For an operator's pods, the command prints how to make the operator roll them.
+For an operator's pods that need a restart, the command prints how to make the
+operator roll them.
 
 If a new pod would get another template, the command prints the difference.
 Unless you named the StatefulSet only to apply that template, it then needs your
@@ -90,6 +91,7 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 		return err
 	}
 	request := restart.Request{Namespaces: o.connection.Names.Namespaces, Workloads: workloads, Due: plan.Due(), All: o.all}
+	request.Refusal = func(workload verdict.Object) error { return o.refusal(plan, workload) }
 	for i := range plan.Steps {
 		request.Planned = append(request.Planned, plan.Steps[i].Object)
 	}
@@ -169,6 +171,7 @@ func (o *restartOptions) previewAsJSON(ctx context.Context, restarter *restart.R
 		"restarts":  append([]restart.Outlook{}, outlooks...),
 		"templates": append([]*revision.Rollout{}, selection.Templates.Rollouts...),
 		"skipped":   append([]string{}, selection.Skipped...),
+		"upToDate":  append([]verdict.Object{}, selection.UpToDate...),
 	}))
 }
 
@@ -187,17 +190,37 @@ func (o *restartOptions) plan(ctx context.Context) (*audit.Plan, settings.Settin
 // refuseBlocked fails if selected pods would not come back, or if their restart would be in vain.
 func (o *restartOptions) refuseBlocked(plan *audit.Plan, selection *restart.Selection) error {
 	var all []error
-	for _, blocked := range plan.Blocked {
-		if slices.Contains(selection.Workloads, blocked.Object) {
-			reason, _ := verdict.Lookup(blocked.Code)
-			all = append(all, fmt.Errorf("%s must not be restarted: %s [%s]\n%s", blocked.Object, blocked.Message, blocked.Code, reason.Do))
-		}
+	for _, workload := range selection.Workloads {
+		all = append(all, blocked(plan, workload))
 	}
 	if !plan.Installed() && !o.all && len(selection.Pods) > 0 && slices.ContainsFunc(selection.Workloads, func(w verdict.Object) bool { return len(plan.Due()[w]) > 0 }) {
-		all = append(all, fmt.Errorf("a restart would not apply the plan, because MutatingWebhookConfiguration %s does not exist; run sluice install, or pass --all to restart anyway",
-			o.connection.Names.MutatingConfiguration))
+		all = append(all, o.notInstalled())
 	}
 	return errors.Join(all...)
+}
+
+// refusal is refuseBlocked for a workload that the user would have to roll.
+func (o *restartOptions) refusal(plan *audit.Plan, workload verdict.Object) error {
+	err := blocked(plan, workload)
+	if err == nil && !plan.Installed() && !o.all && len(plan.Due()[workload]) > 0 {
+		err = fmt.Errorf("%s: %w", workload, o.notInstalled())
+	}
+	return err
+}
+
+func blocked(plan *audit.Plan, workload verdict.Object) error {
+	for _, one := range plan.Blocked {
+		if one.Object == workload {
+			reason, _ := verdict.Lookup(one.Code)
+			return fmt.Errorf("%s must not be restarted: %s [%s]\n%s", workload, one.Message, one.Code, reason.Do)
+		}
+	}
+	return nil
+}
+
+func (o *restartOptions) notInstalled() error {
+	return fmt.Errorf("a restart would not apply the plan, because MutatingWebhookConfiguration %s does not exist; run sluice install, or pass --all to restart anyway",
+		o.connection.Names.MutatingConfiguration)
 }
 
 // warn repeats what the plan would have warned of, since a user may not have run it.
@@ -246,7 +269,11 @@ func (o *restartOptions) conclude(selection *restart.Selection) error {
 	for _, skipped := range selection.Skipped {
 		lines = append(lines, o.OutputStyle().Doubt("not restarted:")+" "+skipped)
 	}
+	for _, workload := range selection.UpToDate {
+		lines = append(lines, workload.String()+" needs no restart. To see how to roll it anyway, pass --all.")
+	}
 	switch {
+	case len(selection.Workloads) == 0 && len(lines) > 0:
 	case len(selection.Workloads) == 0:
 		lines = append(lines, "Found no plain StatefulSet of Kafka or ZooKeeper to restart.")
 	case selection.Empty() && o.all:

@@ -3,13 +3,19 @@ package operator
 import (
 	"cmp"
 	"fmt"
+	"regexp"
+	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-const podSet = "StrimziPodSet"
+// The kinds that own an operator's pods directly.
+const podSet, kafkaCluster = "StrimziPodSet", "KafkaCluster"
+
+const strimziRoll = "strimzi.io/manual-rolling-update=true"
 
 // roller is the part of an Operator that concerns rolling restarts.
 type roller interface {
@@ -45,6 +51,62 @@ func RollCommand(w *workload.Workload) string {
 	return fmt.Sprintf("# add or change an annotation in %s of the %s; %s then rolls the pods", cmp.Or(owner.Annotations, "the pod template"), owner.Resource, owner.Operator)
 }
 
+// RollPods is like RollCommand for some pods of one owner, and leaves its other pods running where the
+// operator allows that. every is true if it has no others.
+func RollPods(pods []*workload.Workload, every bool, read Lookup) []string {
+	owner := workload.OwnerOf(pods[0].Root)
+	switch {
+	case owner.Kind == podSet && !every:
+		var names []string
+		for _, pod := range pods {
+			names = append(names, pod.Object.Name)
+		}
+		return []string{kubectl(owner, "annotate --overwrite pod "+strings.Join(names, " ")+" "+strimziRoll)}
+	case owner.Kind == kafkaCluster:
+		if commands := taintBrokers(owner, pods, read); commands != nil {
+			return commands
+		}
+	}
+	return []string{RollCommand(pods[0])}
+}
+
+// taintLabel marks the pods that Koperator is to replace, unless the resource has its own selector.
+const taintLabel = "sluice.dev/restart"
+
+// taintBrokers returns commands that make spec.taintedBrokersSelector match the pods. Koperator replaces
+// those one at a time, after its health check, and a new pod lacks the label (handleRollingUpgrade in
+// pkg/resources/kafka/kafka.go). It returns nil if they might overwrite or miss the user's selector.
+func taintBrokers(cluster verdict.Object, pods []*workload.Workload, read Lookup) (commands []string) {
+	resource, err := read(cluster)
+	selector := resource.At("spec", "taintedBrokersSelector")
+	if err != nil || len(selector.Get("matchExpressions").Items()) > 0 {
+		return nil
+	}
+	var taints, ids []string
+	for _, label := range selector.Get("matchLabels").Entries() {
+		taints = append(taints, label.Key+"="+label.Text())
+	}
+	if taints == nil {
+		taints = []string{taintLabel + "=true"}
+		commands = []string{kubectl(cluster, fmt.Sprintf(
+			`patch kafkaclusters.kafka.banzaicloud.io %s --type merge -p '{"spec":{"taintedBrokersSelector":{"matchLabels":{%q:"true"}}}}'`, cluster.Name, taintLabel))}
+	}
+	// A pod's name changes when it is replaced, and its ID does not.
+	for _, pod := range pods {
+		ids = append(ids, pod.Pod.At("metadata", "labels", "brokerId").Text())
+	}
+	if slices.Contains(ids, "") || slices.ContainsFunc(taints, func(taint string) bool { return !plainLabel.MatchString(taint) }) {
+		return nil
+	}
+	slices.Sort(ids)
+	return append(commands, kubectl(cluster, fmt.Sprintf("label --overwrite pods -l 'app=kafka,kafka_cr=%s,brokerId in (%s)' %s",
+		cluster.Name, strings.Join(ids, ","), strings.Join(taints, " "))))
+}
+
+// plainLabel matches a label that needs no quotes in a shell. The API server does not validate the
+// selector of a custom resource.
+var plainLabel = regexp.MustCompile(`^\w[\w./-]*=([\w.-]*\w)?$`)
+
 func kubectl(in verdict.Object, arguments string) string {
 	return "kubectl -n " + in.Namespace + " " + arguments
 }
@@ -57,7 +119,7 @@ func (strimziOperator) RollCommand(owner *catalogue.Owner, parent verdict.Object
 		}
 		kind = "statefulset"
 	}
-	return kubectl(parent, "annotate --overwrite "+kind+" "+parent.Name+" strimzi.io/manual-rolling-update=true")
+	return kubectl(parent, "annotate --overwrite "+kind+" "+parent.Name+" "+strimziRoll)
 }
 
 func (koperator) RollCommand(*catalogue.Owner, verdict.Object, catalogue.Role) string { return "" }

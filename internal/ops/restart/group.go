@@ -130,7 +130,7 @@ func (m *member) notOurs() string {
 	}
 	switch {
 	case command != "":
-		return fmt.Sprintf("%s is managed by an operator. To restart it:\n  %s", m.owner, command)
+		return byOperator(m.owner, ". To restart it", command)
 	case m.set != nil:
 		return ""
 	case m.roles == 0 && (m.owner.Kind == "Deployment" || m.owner.Kind == "DaemonSet"):

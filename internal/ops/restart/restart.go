@@ -55,7 +55,7 @@ type cluster interface {
 	elect(ctx context.Context, through *member, partitions []kafka.Partition) error
 	// annotate sets resumeAnnotation, or removes it if the value is empty.
 	annotate(ctx context.Context, s *statefulSet, value string) error
-	// revisions reads ControllerRevisions, after a survey.
+	// revisions reads ControllerRevisions and operators' resources, after a survey.
 	revisions() client.Reader
 	// disconnect closes the connections to the servers.
 	disconnect()

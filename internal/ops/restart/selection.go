@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
 	"github.com/sluice-dev/sluice/verdict"
@@ -21,8 +22,11 @@ type Request struct {
 	Namespaces []string
 	// Workloads are NAME, KIND/NAME or NAMESPACE/NAME. Empty means all.
 	Workloads []string
-	// Due lists the pods that a restart would change, by workload.
+	// Due lists the pods that a restart would change, by workload. An empty entry means that an operator's
+	// pods are known to be up to date.
 	Due map[verdict.Object][]string
+	// Refusal, if set, returns why a workload must not be rolled, or nil.
+	Refusal func(verdict.Object) error
 	// Planned lists the workloads for which sluice plan prints a restart, also for changes in shadow mode.
 	Planned []verdict.Object
 	// All also selects the other pods of servers and of named workloads.
@@ -37,6 +41,8 @@ type Selection struct {
 	Workloads []verdict.Object
 	// Skipped explains what matches but is left to the user.
 	Skipped []string
+	// UpToDate lists the operators' workloads that match and need no restart.
+	UpToDate []verdict.Object
 	// Templates are those that restarting the pods would roll out. Run requires consent to each.
 	Templates revision.Review
 
@@ -57,8 +63,8 @@ type selected struct {
 // Empty reports whether there is nothing to do.
 func (s *Selection) Empty() bool { return len(s.sets) == 0 }
 
-// Select finds the pods. It fails if a named workload is unknown, ambiguous or not a plain
-// StatefulSet.
+// Select finds the pods. It fails if a named workload is unknown or ambiguous, or may need a restart
+// and is not a plain StatefulSet.
 func (r *Restarter) Select(ctx context.Context, request Request) (*Selection, error) {
 	namespaces := slices.Compact(slices.Sorted(slices.Values(request.Namespaces)))
 	if len(namespaces) == 0 {
@@ -77,19 +83,15 @@ func (r *Restarter) Select(ctx context.Context, request Request) (*Selection, er
 		return nil, err
 	}
 	selection := &Selection{}
-	notOurs := map[verdict.Object]bool{}
-	for _, m := range all.members {
-		why := m.notOurs()
-		if why == "" || notOurs[m.owner] {
-			continue
+	notOurs, read := map[verdict.Object]bool{}, kube.Lookup(ctx, r.cluster.revisions())
+	for _, pods := range all.unmanaged() {
+		owner := pods[0].owner
+		if notOurs[owner] = true; len(named) == 0 || named[owner] {
+			selection.leave(pods, &request, named[owner], read)
 		}
-		// The plan cannot tell whether an operator's pods without a template would change.
-		mayBeDue := len(request.Due[m.owner]) > 0 || m.roles != 0 && (request.All || m.set == nil && m.owner.Kind != "Deployment")
-		if notOurs[m.owner] = true; named[m.owner] {
-			return nil, stopped("%s", why)
-		} else if len(named) == 0 && mayBeDue {
-			selection.Skipped = append(selection.Skipped, why)
-		}
+	}
+	if len(named) > 0 && len(selection.Skipped) > 0 {
+		return nil, stopped("%s", strings.Join(selection.Skipped, "\n"))
 	}
 	for _, set := range all.sets {
 		if !notOurs[set.owner] && (len(named) == 0 || named[set.owner]) {
