@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/meshid/superusers"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
@@ -22,6 +23,7 @@ type injectOptions struct {
 	output, report       string
 	istio                string
 	acrossNetworks       bool
+	superUsers           []string
 }
 
 func injectCommand(a *app.App) *cobra.Command {
@@ -53,10 +55,14 @@ With --across-networks, each broker advertises the Service that "sluice
 companions --across-networks" generates for it, so that clients on other Istio
 networks can reach it. The webhook never makes this change.
 
+With --super-user, a Strimzi Kafka or Koperator KafkaCluster with mesh identity
+gets a service account as a super user, for --live and the Roles controller.
+Plain brokers need none, because their own service account is one.
+
 Exit codes:
   0  all changes were written
-  1  a change could not be written to its file (sluice/not-spliced), or
-     identity.trustDomain does not match the mesh
+  1  a change could not be written to its file (sluice/not-spliced), a super
+     user was not added, or identity.trustDomain does not match the mesh
   2  invalid usage or unreadable input; readable input is still written`,
 		Example: `  # Preview the changes and their reasons
   sluice inject --diff manifests/
@@ -87,6 +93,7 @@ Exit codes:
 	app.Choose(command, &in.report, "report", "", "report format: `text|json`; json matches check -o json, without findings", "text", "json")
 	flags.StringVar(&in.istio, "istio-version", "", "Istio proxy `VERSION`, such as 1.29; writes the complete mesh identity configuration to broker manifests")
 	flags.BoolVar(&in.acrossNetworks, "across-networks", false, "make each broker advertise its own Service, for clients on other Istio networks")
+	flags.StringArrayVar(&in.superUsers, "super-user", nil, "make the service account `NAMESPACE/NAME` a super user of an operator's Kafka cluster (repeatable)")
 	flags.BoolVarP(&in.quiet, "quiet", "q", false, "do not print the report")
 	command.MarkFlagsMutuallyExclusive("in-place", "diff", "output")
 	return command
@@ -110,6 +117,9 @@ func (in *injectOptions) validateArgs(command *cobra.Command, arguments []string
 		return errors.New("-k cannot be used with --in-place or --diff, because the objects are generated; run them on the base")
 	}
 	if err := checkIstioVersion(in.istio); err != nil {
+		return err
+	}
+	if err := checkSuperUsers(in.superUsers); err != nil {
 		return err
 	}
 	return app.AtLeastOneFile(command, arguments)
@@ -166,8 +176,10 @@ func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 	// Admission is left out, because it would make the same changes to the original manifests.
 	unchanged := newImpact(in.App, inputs, pipeline.Part)
 	patched := map[string][]byte{}
-	err = review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
+	superUsers := superUserOutcome{requested: len(in.superUsers) > 0}
+	err = review.Run(superusers.Request(ctx, in.superUsers), inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
+		superUsers.take(result.Report)
 		if content := patchedContent(result); content != nil {
 			patched[result.Input.Name] = content
 			unchanged.originals[result.Input.Name] = result.File.Data
@@ -194,6 +206,11 @@ func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 	}
 	if err := reporter.Flush(); err != nil {
 		return err
+	}
+	if err := superUsers.problem(); err != nil {
+		if outcome.Failed = true; in.quiet || in.report != "json" {
+			in.Warn(err)
+		}
 	}
 	if len(patched) > 0 && (in.quiet || in.report != "json") {
 		if err := in.warnOfBroken(ctx, unchanged, patched); err != nil {

@@ -47,6 +47,8 @@ type identityAdapter interface {
 	prepare(review *Review)
 	// superUsers updates the super users for the current phase.
 	superUsers(review *Review)
+	// superUserList returns the super users of all nodes.
+	superUserList() superUserList
 	// setting returns a cluster-wide broker property and where it is, or would be, written.
 	setting(name string) (value string, near *document.Node, path string)
 	set(name, value string)
@@ -103,6 +105,7 @@ func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
 	}
 	p.enableFeatures(ctx, review, adapter, taken > 0)
 	adapter.superUsers(review)
+	addSuperUsers(ctx, review, adapter, taken > 0)
 	if taken > 0 && len(review.Changes) == changed && !slices.ContainsFunc(review.Skips, isVersionSkip) {
 		review.skip(verdict.PrincipalAlready, p.Node, "the resource's listeners already use mesh identity")
 	}

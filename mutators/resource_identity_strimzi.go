@@ -24,14 +24,18 @@ type strimziIdentity struct {
 	trustDomain string
 	version     strimzi.Version
 	ignored     strimzi.IgnoredUsers
+	// onlyNew is true if the listeners to convert do not run yet, so that no client needs ACLs during the restarts.
+	onlyNew bool
 }
 
 func newStrimziIdentity(ctx context.Context, review *Review, part *resourcePart, now phase) *strimziIdentity {
-	return &strimziIdentity{
+	s := &strimziIdentity{
 		resourcePart: part, now: now, trustDomain: review.trustDomain(ctx),
 		version: strimzi.InferVersion(ctx, part.root, review.Namespace, review.Surroundings),
 		ignored: strimzi.ReadIgnoredUsers(ctx, part.root, review.Namespace, review.Surroundings),
 	}
+	s.onlyNew = s.convertsOnlyNew(ctx, review)
+	return s
 }
 
 func (s *strimziIdentity) listeners() (all []resourceListener) {

@@ -2,14 +2,17 @@ package mutators
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -59,7 +62,7 @@ func (s *strimziIdentity) unprotectedACLs() *blocker {
 	if found := s.uneditablePattern(); found != nil {
 		return found
 	}
-	if s.now == phaseNone && !s.version.Running {
+	if s.onlyNew || s.now == phaseNone && !s.version.Running {
 		return nil
 	}
 	step := fmt.Sprintf("Set the annotation %s to %q and run sluice inject", PhaseAnnotation, phasePlaintext)
@@ -69,6 +72,28 @@ func (s *strimziIdentity) unprotectedACLs() *blocker {
 	return &blocker{verdict.PrincipalACLsFirst, script.At(s.root.At("spec", "entityOperator", "userOperator")), fmt.Sprintf(
 		"the User Operator would delete the ACLs of service accounts while the brokers restart, because %s does not match them yet. "+
 			"%s, apply the resource, wait for the Entity Operator to restart, and write the ACLs; then continue", strimzi.IgnoredUsersVariable, step)}
+}
+
+// convertsOnlyNew reports whether there are listeners to convert, and the status of the running cluster
+// shows neither their names nor their ports.
+func (s *strimziIdentity) convertsOnlyNew(ctx context.Context, review *Review) (some bool) {
+	running := s.root.At("status", "listeners").Items()
+	if len(running) == 0 {
+		live, _ := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, s.root.At("metadata", "name").Text())
+		running = live.Root.At("status", "listeners").Items()
+	}
+	for _, listener := range s.listeners() {
+		if ports := review.Settings.Identity.Ports; !convertible(listener) || len(ports) > 0 && !slices.Contains(ports, listener.port) {
+			continue
+		}
+		if len(running) == 0 || slices.ContainsFunc(running, func(status *document.Node) bool {
+			return status.Get("name").Text() == listener.name || strings.Contains(status.Get("bootstrapServers").Text()+",", fmt.Sprintf(":%d,", listener.port))
+		}) {
+			return false
+		}
+		some = true
+	}
+	return some
 }
 
 // uneditablePattern is for a pattern that is not known to match service accounts.
@@ -94,7 +119,7 @@ func (s *strimziIdentity) keepACLs(review *Review) {
 		review.skipAt(found.why, found.near, found.message)
 		return
 	}
-	message := "the User Operator now leaves the ACLs of service accounts alone; if this cluster already runs, start with phase plaintext instead"
+	message := "the User Operator now leaves the ACLs of service accounts alone; if the converted listener already has clients, start with phase plaintext instead"
 	if s.now != phaseNone || s.version.Running {
 		message = "the User Operator will leave the ACLs of service accounts alone: apply the resource, and wait for the Entity Operator to restart before you write them"
 	}

@@ -92,6 +92,24 @@ var identityReasons = []Reason{
 		Do:    "Give the listener mesh identity (add its port to identity.ports) or another authentication, or write ACLs for User:ANONYMOUS. Then remove User:ANONYMOUS from super.users; with Strimzi, ANONYMOUS from spec.kafka.authorization.superUsers.",
 	},
 	{
+		Code: "principal-builder/super-user", Outcome: OutcomeChange,
+		Title: "Made a service account a Kafka super user",
+		Why:   "sluice inject --super-user asked for it. An operator's nodes authenticate with certificates, so without such an account, neither --live nor the Roles controller can write the first ACL.",
+		Do:    "Check who can create pods in the account's namespace, because they can use the account. ACLs, including Deny, do not apply to it. To undo this, remove the entry from the resource.",
+	},
+	{
+		Code: "principal-builder/super-user-already", Outcome: OutcomeSkip,
+		Title: "The service account already is a super user",
+		Why:   "The resource lists the account of sluice inject --super-user.",
+		Do:    "No action is needed.",
+	},
+	{
+		Code: "principal-builder/super-user-skipped", Outcome: OutcomeSkip,
+		Title: "The service account was not made a super user",
+		Why:   "The entry would have no effect: the cluster has no authorizer or no listener with mesh identity, or a broker overrides super.users. Sluice does not turn authorization on, because that denies every client without ACLs.",
+		Do:    "Fix what the message names, and run sluice inject --super-user again.",
+	},
+	{
 		Code: PrincipalBack, Outcome: OutcomeChange,
 		Title: "Reverted the resource's listener to plaintext",
 		Why:   "The annotation sluice.dev/identity-phase is plaintext, and the listener had the mesh identity config that sluice inject writes.",

@@ -5,6 +5,7 @@
 //   - ambientpath decides whether the identity of an ambient client arrives in that header.
 //   - nodeidentity checks that a Kafka node has, or will get, the identity that its cluster needs.
 //   - features decides whether old producers and partition ACLs work on a broker.
+//   - superusers finds and adds the service accounts that administer a Kafka cluster.
 //   - rotation determines which value of the identity Secret a sidecar holds.
 //
 // Package identity has the EnvoyFilter and the Secret themselves.
