@@ -159,7 +159,7 @@ func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 		// The plan is the same, but a rejected ACL can change what needs consent.
 		plan = aclsync.Prepare(current, wanted.Bindings, o.sync, mayBeOpen)
 		if err := plan.Apply(ctx, s); err != nil {
-			return fmt.Errorf("%w; part of the change may be applied, so run the command again", err)
+			return fmt.Errorf("%w; part of the change may be applied, so run the command again", s.explain(err))
 		}
 	}
 	unapplied := o.reportWithheld(plan)

@@ -99,6 +99,22 @@ type brokerSession struct {
 	undecided error
 	// proxied is true if all brokers see clients connect from their own sidecar.
 	proxied bool
+	// live is the connection of --live, or nil.
+	live *live.Connection
+}
+
+// explain adds the remedy to an error for a request that the brokers denied to --live.
+func (s *brokerSession) explain(err error) error {
+	if s.live == nil {
+		return err
+	}
+	return s.live.Explain(err)
+}
+
+// CurrentACLs is that of the client, with explain.
+func (s *brokerSession) CurrentACLs(ctx context.Context) ([]access.Binding, error) {
+	acls, err := s.Client.CurrentACLs(ctx)
+	return acls, s.explain(err)
 }
 
 // connect opens a session with the brokers of --bootstrap or --live. The caller closes it.

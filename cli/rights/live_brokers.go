@@ -57,6 +57,7 @@ func (r *aclOptions) connectLive(ctx context.Context, s *brokerSession, security
 		r.Warn(errors.New(connection.Notice))
 	}
 	s.Client, s.name, s.actsAs = connection.Client, "Kafka cluster "+chosen.String(), connection.Principal
+	s.live = connection
 	authorization := chosen.Authorization()
 	s.config.SuperUsers = append(s.config.SuperUsers, authorization.SuperUsers...)
 	s.config.AllowIfNone = s.config.AllowIfNone || authorization.AllowIfNone

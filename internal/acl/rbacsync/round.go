@@ -166,7 +166,7 @@ func (r *reconciler) readACLs(ctx context.Context) ([]access.Binding, error) {
 		return nil, err
 	}
 	current, err := r.kafka.CurrentACLs(ctx)
-	return current, withAdvice(err)
+	return current, r.withAdvice(err)
 }
 
 func setOf(acls []access.Binding) map[access.Binding]bool {
@@ -237,7 +237,7 @@ func (r *reconciler) apply(ctx context.Context, s *state) (err error) {
 	}))
 	if !r.options.Shadow {
 		if err := s.plan.Apply(ctx, r.kafka); err != nil {
-			return withAdvice(err)
+			return r.withAdvice(err)
 		}
 	}
 	for b, why := range s.plan.Rejected {
@@ -286,9 +286,9 @@ func pending(plan *aclsync.Plan, shadow bool) int {
 	return aclsync.CountACLs(plan.Waiting) + aclsync.CountACLs(plan.Backlog) + len(plan.Unremoved)
 }
 
-func withAdvice(err error) error {
+func (r *reconciler) withAdvice(err error) error {
 	if errors.Is(err, kafka.ErrPermissionDenied) {
-		return fmt.Errorf("%w; grant the controller its access with: sluice acl allow-controller --live", err)
+		return fmt.Errorf("%w; grant the controller its access with: sluice acl allow-controller --live --cluster %s/%s", err, r.cluster.Namespace, r.cluster.Name)
 	}
 	return err
 }

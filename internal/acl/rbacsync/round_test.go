@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/kafka"
 )
 
 func readACL(principal, topic string) access.Binding {
@@ -97,6 +98,12 @@ func TestAnUnknownTrustDomainOnlyStopsGrantsToServiceAccounts(t *testing.T) {
 	w.r.options.TrustDomain, w.bindings = "", w.bindings[:1]
 	w.grant("bus", "d", "read", rbacv1.Subject{Kind: "User", Name: "User:new"})
 	w.round(true, "new may Read topic d, "+kept, "a NotApplied, d Applied")
+}
+
+func TestTheAdviceForADeniedControllerNamesTheCluster(t *testing.T) {
+	if err := newWorld(t, "").r.withAdvice(kafka.ErrPermissionDenied); !strings.HasSuffix(err.Error(), "allow-controller --live --cluster bus/bus") {
+		t.Error(err)
+	}
 }
 
 func TestAFailedListChangesNothing(t *testing.T) {

@@ -86,7 +86,7 @@ func (c *checker) checkFailed(ctx context.Context, r *controller, entry *rbacsta
 	switch {
 	case !hasWorked && !external && c.lacksBrokers(ctx, entry.Namespace):
 		c.add(ControllerFails, verdict.Warning, "the Roles controller is waiting for Kafka cluster %s, because namespace %s has no ready broker; "+
-			"deploy Kafka, and run sluice acl allow-controller --live (%s)", entry.Name, entry.Namespace, entry.Error)
+			"deploy Kafka, and run sluice acl allow-controller --live --cluster %[2]s/%[1]s (%[3]s)", entry.Name, entry.Namespace, entry.Error)
 	case c.within(entry.FailingSince, retryTime) && entry.LastRound.Sub(entry.FailingSince) < retryTime:
 		c.Starting = true
 		c.add(ControllerFails, verdict.Warning, "the Roles controller is retrying a failed round for Kafka cluster %s: %s", entry.Name, entry.Error)

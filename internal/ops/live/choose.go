@@ -51,6 +51,10 @@ func (choice Choice) among(all []*Cluster) (*Cluster, error) {
 		return slices.DeleteFunc(slices.Clone(clusters), func(c *Cluster) bool { return !fits(c) })
 	}
 	candidates := keep(all, func(c *Cluster) bool { return choice.Name == "" || c.Matches(choice.Name) })
+	if namespace, name, _ := strings.Cut(choice.Name, "/"); len(candidates) == 0 && namespace == name {
+		// By default, the Roles controller names a cluster after its namespace.
+		candidates = keep(all, func(c *Cluster) bool { return c.Namespace == namespace })
+	}
 	for _, fits := range []func(*Cluster) bool{choice.Preferred, func(c *Cluster) bool { return c.Namespace == choice.Namespace }} {
 		if fits != nil && slices.ContainsFunc(candidates, fits) {
 			candidates = keep(candidates, fits)

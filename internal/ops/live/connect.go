@@ -15,6 +15,7 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/meshid/superusers"
 )
 
 // Connection is a Kafka client whose only way to the brokers is port-forward.
@@ -24,6 +25,31 @@ type Connection struct {
 	Principal string
 	// Notice tells the user what access the connection has.
 	Notice string
+
+	// remedy is what to do if the brokers deny a request.
+	remedy string
+}
+
+// Explain adds the remedy to an error for a request that the brokers denied. It returns other errors unchanged.
+func (c *Connection) Explain(err error) error {
+	if !errors.Is(err, kafka.ErrPermissionDenied) {
+		return err
+	}
+	return fmt.Errorf("%w; %s", err, c.remedy)
+}
+
+// remedyFor returns what to do if a broker denies a principal, which is empty without mesh identity.
+func (b *Broker) remedyFor(principal string) string {
+	switch {
+	case principal == "":
+		return "this listener does not use mesh identity, so pass an administrator's credentials with --command-config"
+	case slices.Contains(b.Authorization.SuperUsers, principal):
+		return "the pods' config makes " + principal + " a super user, so wait until all brokers and controllers have restarted with it"
+	case b.Authorization.Operated:
+		return "no service account is a super user: " + superusers.Remedy
+	default:
+		return "no service account is a super user: add " + principal + " to super.users on all brokers and controllers"
+	}
 }
 
 // route is the way to one broker. header is empty unless the listener uses mesh identity.
@@ -61,10 +87,12 @@ func (c *Cluster) Connect(ctx context.Context, security kafka.Options, wanted st
 			id, principal := broker.administrator()
 			if connection.Principal == "" {
 				connection.Principal, connection.Notice = principal, c.identityNotice(broker, principal)
+				connection.remedy = broker.remedyFor(principal)
 			}
 			to.header = header(id.String(), secret)
 		}
 		if connection.Notice == "" {
+			connection.remedy = broker.remedyFor("")
 			connection.Notice = fmt.Sprintf("--live reaches listener %s of Kafka cluster %s by port-forward, which bypasses the mesh's policies; "+
 				"unless the brokers' ACLs restrict this client, that is full Kafka administration", chosen, c)
 		}

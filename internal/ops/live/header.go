@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/binary"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,14 +14,12 @@ import (
 
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/meshid/superusers"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 )
 
 // selfProperty holds the SPIFFE ID that a broker sends to itself.
 const selfProperty = "sluice.identity.self"
-
-// maxIDLength is SPIFFE's limit.
-const maxIDLength = 2048
 
 // header returns the PROXY protocol v2 header that a broker writes for a connection to itself. It
 // mirrors HeaderWriter.java in the plugin.
@@ -72,7 +69,7 @@ func (b *Broker) text(property string) string {
 
 // self returns the broker's own identity. Its trust domain is empty if the config does not show it.
 func (b *Broker) self() identity.ID {
-	if id, ok := parseName(b.text(selfProperty), ""); ok {
+	if id, ok := superusers.ParseName(b.text(selfProperty), ""); ok {
 		return id
 	}
 	first, _, _ := strings.Cut(b.text(identity.TrustDomainsProperty), ",")
@@ -89,32 +86,10 @@ func (b *Broker) administrator() (id identity.ID, principal string) {
 	if slices.Contains(b.Authorization.SuperUsers, own) {
 		return self, own
 	}
-	for _, user := range b.Authorization.SuperUsers {
-		id, ok := parseName(strings.TrimPrefix(user, "User:"), form)
-		id.TrustDomain = cmp.Or(id.TrustDomain, self.TrustDomain)
-		if ok && user == "User:"+id.Name(form) && identity.Trusts(b.text(identity.TrustDomainsProperty), id.TrustDomain) {
-			return id, user
-		}
+	if id, user, ok := superusers.FirstAccount(b.Authorization.SuperUsers, form, b.text(identity.TrustDomainsProperty)); ok {
+		return id, user
 	}
 	return self, own
-}
-
-// parseName is the inverse of identity.ID.Name. The trust domain is empty if the form has none.
-func parseName(name, form string) (id identity.ID, ok bool) {
-	form = strings.ReplaceAll(cmp.Or(form, "{id}"), "{id}", "spiffe://{trust-domain}/ns/{namespace}/sa/{service-account}")
-	pattern, err := regexp.Compile("^" + strings.NewReplacer(
-		`\{trust-domain\}`, `(?P<domain>[a-z0-9._-]+)`, `\{namespace\}`, `(?P<namespace>[a-z0-9-]+)`, `\{service-account\}`, `(?P<account>[a-z0-9.-]+)`,
-	).Replace(regexp.QuoteMeta(form)) + "$")
-	if err != nil || len(name) > maxIDLength {
-		return id, false
-	}
-	match := pattern.FindStringSubmatchIndex(name)
-	if match == nil {
-		return id, false
-	}
-	part := func(group string) string { return string(pattern.ExpandString(nil, "$"+group, name, match)) }
-	id = identity.ID{TrustDomain: part("domain"), Namespace: part("namespace"), Account: part("account")}
-	return id, id.Namespace != "" && id.Account != ""
 }
 
 // Naming returns the function that gives a service account's principal on these brokers, or nil if

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -54,6 +55,9 @@ func TestChoosingACluster(t *testing.T) {
 		{Choice{Name: "two", Namespace: "shop"}, "chose test/two"},
 		{Choice{Namespace: "logs", Preferred: inTest}, "several Kafka clusters (test/one, test/two)"},
 		{Choice{Name: "cold", Preferred: inTest}, "chose events/cold"},
+		{Choice{Name: "logs/logs"}, "chose logs/hot"},
+		{Choice{Name: "test/test"}, "several Kafka clusters (test/one, test/two)"},
+		{Choice{Name: "shop/shop"}, "shop/shop has no broker pods"},
 		{Choice{Name: "logs/cold"}, "logs/cold has no broker pods"},
 	} {
 		chosen, err := test.choice.among(all)
@@ -107,6 +111,29 @@ func TestAdministratorIsASuperUser(t *testing.T) {
 		}
 		if got := (&Cluster{Brokers: []*Broker{b}}).Naming()("ops", "admin"); got != "User:"+admin && got != "User:"+test.principal {
 			t.Errorf("%q: an account is named %s", test.properties, got)
+		}
+	}
+}
+
+func TestADenialNamesItsRemedy(t *testing.T) {
+	const admin, other = "User:spiffe://corp/ns/ops/sa/admin", "User:spiffe://corp/ns/events/sa/nodes"
+	b := brokerPod(t, "events/kafka", "", "super.users="+admin)
+	for _, test := range []struct {
+		operated        bool
+		principal, want string
+	}{
+		{true, other, "sluice inject --super-user"},
+		{false, other, "add " + other + " to super.users"},
+		{true, admin, "wait until all brokers and controllers have restarted"},
+		{true, "", "--command-config"},
+	} {
+		b.Authorization.Operated = test.operated
+		connection := &Connection{remedy: b.remedyFor(test.principal)}
+		if err := connection.Explain(kafka.ErrPermissionDenied); !errors.Is(err, kafka.ErrPermissionDenied) || !strings.Contains(err.Error(), test.want) {
+			t.Errorf("%+v: %v", test, err)
+		}
+		if err := connection.Explain(kafka.ErrNoAuthorizer); err.Error() != kafka.ErrNoAuthorizer.Error() {
+			t.Errorf("another error got a remedy: %v", err)
 		}
 	}
 }
