@@ -1,7 +1,7 @@
 // Package rules groups the facts that Rego rules read, apart from those in the public package facts.
 // Its packages phrase the answers of the other domains as facts.
 //
-//   - rolefacts describes the Kafka rules of a Role.
+//   - rolefacts describes the Kafka rules of a Role, and the clusters that Roles apply to.
 //   - featurefacts describes whether the plugin's optional features take effect.
 //   - readiness decides whether a broker lacks a readiness probe, and whether adding one is safe.
 package rules

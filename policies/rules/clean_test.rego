@@ -277,6 +277,8 @@ kafka_rule := {
 	"unreadable": "",
 	"breaks_user_operator": false,
 	"user_operator": "",
+	"unenforced": false,
+	"open_brokers": "",
 	"source": "rule",
 	"in_cluster_role": false,
 	"in_kafka_namespace": "yes",
@@ -292,6 +294,11 @@ kafka_rule := {
 	"partition_acls_detail": "",
 	"partition_mistaken": false,
 	"partition_mistake": "",
+}
+
+roles_cluster := {
+	"subject": "roles-cluster",
+	"account_super_user": "yes",
 }
 
 envoy_patch := {

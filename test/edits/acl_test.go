@@ -59,6 +59,9 @@ var aclEdits = []edit{
 	{rule: "acl/breaks-user-operator", deployment: "strimzi", old: "apiVersion: v1\nkind: Namespace\n", at: "twophasecommit",
 		new: "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: flink, namespace: streams}\nrules:\n" +
 			"- {apiGroups: [kafka.sluice.dev], resources: [transactionalids], resourceNames: [flink], verbs: [write, twophasecommit]}\n---\napiVersion: v1\nkind: Namespace\n"},
+	{rule: "acl/no-account-super-user", deployment: "strimzi-roles", old: "spiffe://cluster.local/ns/sluice-system/sa/sluice-rbac-sync", new: "CN=admin", at: "type: simple"},
+	{rule: "acl/role-without-authorizer", deployment: "strimzi-roles", at: "resources: [topics]",
+		old: "    authorization:\n      type: simple\n      superUsers: [spiffe://cluster.local/ns/sluice-system/sa/sluice-rbac-sync]\n", new: ""},
 	{rule: "acl/partition-acls-off", deployment: "roles", old: "resourceNames: [shop.orders]", new: "resourceNames: ['shop.orders#3']"},
 	{rule: "acl/mistaken-partition", deployment: "roles", old: "name=audit,", new: "name=audit#3,", at: "kafka.sluice.dev/acls"},
 	{rule: "acl/role-outside-kafka-namespace", deployment: "roles", old: "verbs: [write]", new: "verbs: [write, grant]"},

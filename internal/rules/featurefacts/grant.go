@@ -1,6 +1,7 @@
 package featurefacts
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -182,14 +183,21 @@ func combine(all []answer, certain bool) Support {
 	}
 }
 
-// answersIn returns an answer for each object in a namespace that runs or describes brokers. Pods count
-// alongside their templates, because they may be older.
+// answersIn returns an answer for each object in a namespace that runs or describes brokers.
 func (c *Checker) answersIn(ctx context.Context, namespace string) (all []answer) {
+	c.eachBrokers(ctx, namespace, func(object verdict.Object, b *brokers) { all = append(all, answerOf(object, b)) })
+	return all
+}
+
+// eachBrokers calls do for each object in a namespace that runs or describes brokers. Pods count
+// alongside their templates, because they may be older.
+func (c *Checker) eachBrokers(ctx context.Context, namespace string, do func(verdict.Object, *brokers)) {
 	described := false
 	for _, kind := range brokerKinds {
 		for _, object := range c.objects(ctx, kind, namespace) {
 			if resource := c.ofResource(object.Root); resource != nil {
-				all, described = append(all, answerOf(facts.HomeOf(object, namespace).Name, resource)), true
+				described = true
+				do(facts.HomeOf(object, namespace).Name, resource)
 				continue
 			}
 			// The first look reads no ConfigMaps, which take one request each.
@@ -198,11 +206,33 @@ func (c *Checker) answersIn(ctx context.Context, namespace string) (all []answer
 				continue
 			}
 			if w := c.Recogniser.Recognise(ctx, object.Root, namespace, c.Around); brokerOf(w) != nil {
-				all = append(all, answerOf(w.Object, c.ofWorkload(ctx, w, IsRunning(w))))
+				do(w.Object, c.ofWorkload(ctx, w, IsRunning(w)))
 			}
 		}
 	}
-	return all
+}
+
+// WithoutAuthorizer returns an object with brokers if all that a Role in a namespace can apply to are
+// known to have no authorizer, and otherwise "".
+func WithoutAuthorizer(ctx context.Context, namespace string) (first string) {
+	c := attached(ctx)
+	if c == nil {
+		return ""
+	}
+	namespaces, open := c.Settings.Roles.Namespaces, true
+	if len(namespaces) == 0 || slices.Contains(namespaces, namespace) {
+		namespaces = []string{namespace}
+	}
+	for _, each := range namespaces {
+		found := false
+		c.eachBrokers(ctx, each, func(object verdict.Object, b *brokers) {
+			first, found, open = cmp.Or(first, object.String()), true, open && b.Authorizer.Text == "" && !b.Authorizer.Unknown
+		})
+		if !found || !open {
+			return ""
+		}
+	}
+	return first
 }
 
 // objects also finds the pods with mesh identity in a live cluster, where the webhook sees no workloads.

@@ -1,5 +1,5 @@
 // Package rolefacts computes the facts about the Kafka rules of a Role. Apart from those about partition
-// grants and Strimzi, they depend only on the Role and the settings, so that CI and admission give the same verdict.
+// grants and the brokers, they depend only on the Role and the settings, so that CI and admission give the same verdict.
 package rolefacts
 
 import (
@@ -67,6 +67,12 @@ var Class = facts.Class{
 		facts.Text("user_operator", nil,
 			"that Kafka resource; empty if there is none",
 			func(r *rule) any { return r.operated }, (*rule).place),
+		facts.Boolean("unenforced",
+			"whether all visible brokers that the Role can apply to have no authorizer; only true for the first subject of a Role",
+			func(r *rule) any { return r.openBrokers != "" }, (*rule).place),
+		facts.Text("open_brokers", nil,
+			"the first object with such brokers; empty if there is none",
+			func(r *rule) any { return r.openBrokers }, (*rule).place),
 	}, featurefacts.Rows(func(r *rule) *featurefacts.Partitions { return &r.partitions }, (*rule).place)...),
 }
 
@@ -87,20 +93,22 @@ type rule struct {
 	partitions featurefacts.Partitions
 	// unreadable is a permission that the User Operator of the Kafka resource operated cannot read.
 	unreadable, operated string
+	// openBrokers names brokers without an authorizer.
+	openBrokers string
 }
 
 // maxRules is the number of rules that are checked in one Role.
 const maxRules = 512
 
-// Of returns the instances in an object, or nil if it is neither a Role with Kafka rules nor a faulty
-// RoleBinding for one.
+// Of returns the instances in an object, or nil unless it is a Role with Kafka rules, a faulty RoleBinding
+// for one, or an operator's resource whose ACLs follow Roles.
 func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kafkaNamespaces []string) (all []facts.Instance) {
 	if surroundings.KindOf(in.Root) == kafkaroles.BindingKind {
 		return invalidParts(ctx, in, state)
 	}
 	role := kafkaroles.ReadRole(nil, in.Root, in.Name.Namespace)
 	if role == nil {
-		return nil
+		return clusterOf(ctx, in, state, kafkaNamespaces)
 	}
 	template := rule{Home: in, source: "rule", inKafkaNamespace: mesh.Unknown}
 	template.bound = sync.OnceValue(func() []about.Item { return kafkaroles.BoundTo(ctx, state, in.Name) })
@@ -141,6 +149,9 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 			template.invalid, _, _ = strings.Cut(err.Error(), "\n")
 		}
 		all = append(all, &template)
+	}
+	if len(all) > 0 && role.Kind == kafkaroles.RoleKind.Name {
+		all[0].(*rule).openBrokers = featurefacts.WithoutAuthorizer(ctx, role.Namespace)
 	}
 	return all
 }
