@@ -81,6 +81,8 @@ Exit codes:
 	return command
 }
 
+var errNoKafkaNamespace = errors.New("cannot determine Kafka's namespace, where the Role belongs; name it with --cluster NAMESPACE/NAME, or add the brokers' manifests with -f")
+
 func (g *grantOptions) run(ctx context.Context, arguments []string) error {
 	request, err := g.parseQuestion(arguments)
 	if err != nil {
@@ -114,7 +116,7 @@ func (g *grantOptions) run(ctx context.Context, arguments []string) error {
 		return err
 	}
 	if place.KafkaNamespace() == "" {
-		return errors.New("cannot determine Kafka's namespace, where the Role belongs; name it with --cluster NAMESPACE/NAME, or add the brokers' manifests with -f")
+		return errNoKafkaNamespace
 	}
 	place.Needs = request.Needs
 	manifest, err := place.Manifest()

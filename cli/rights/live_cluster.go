@@ -182,11 +182,16 @@ func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectref.Re
 	if _, err := loadCluster(ctx, all.Inventory, r.App, &r.connection, wanted...); err != nil {
 		return nil, fmt.Errorf("%w; to read the ACLs from another source, use -f or --bootstrap", err)
 	}
+	return all, r.finishCluster(all)
+}
+
+// finishCluster chooses the Kafka cluster among the objects of loadCluster, and adds its ACLs.
+func (r *aclOptions) finishCluster(all *inventory.Set) error {
 	if r.inspect != nil {
 		r.inspect(all.Inventory, r.connection.Cluster.Namespace())
 	}
 	if err := r.choose(all); err != nil {
-		return nil, err
+		return err
 	}
 	switch {
 	case all.Undecided != nil:
@@ -197,11 +202,11 @@ func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectref.Re
 			all.Doubts = append(all.Doubts, errors.New("before Strimzi 0.48, the User Operator keeps manually created ACLs of User:* and User:ANONYMOUS; use --live or --bootstrap to include them"))
 		}
 	case len(all.Objects)+len(all.Bindings) == 0 && !r.selected().UsesRoles(all):
-		return nil, errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with -f, or query a broker with --bootstrap")
+		return errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with -f, or query a broker with --bootstrap")
 	default:
 		all.Doubts = append(all.Doubts, errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))
 	}
-	return all, cmp.Or(all.Undecided, r.selected().Finish(all))
+	return cmp.Or(all.Undecided, r.selected().Finish(all))
 }
 
 // loadRoles reads the Roles and RoleBindings of the Kubernetes cluster.

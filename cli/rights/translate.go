@@ -17,8 +17,9 @@ import (
 
 func aclTranslate(a *app.App) *cobra.Command {
 	w := &aclWriter{aclOptions: aclOptions{App: a}}
+	var kafkaUsers bool
 	command := &cobra.Command{
-		Use:   "translate OLD NEW...",
+		Use:   "translate OLD NEW... | --kafka-users [OLD NEW...]",
 		Short: "Copy ACLs to new principals and verify the result",
 		Long: `Print the ACLs to add so that each NEW principal has exactly the permissions of
 the corresponding OLD one, including Deny ACLs. Existing ACLs are kept. You can
@@ -29,9 +30,15 @@ has ACLs or the old one is a super user, the differences are printed on standard
 error and nothing is written. The same applies if NEW is a mesh identity and an
 ACL depends on the client address, which brokers do not see behind istio-proxy.
 
+With -o roles, each pair gets a Role and a RoleBinding, and a pair that fails is
+left out. --kafka-users implies that format, and pairs each KafkaUser with the
+service accounts of the workloads that use its Secret. If a workload could gain
+access, such as one that shares the account or has a copy of the Secret in
+another namespace, it prints the pair for you to confirm.
+
 Exit codes:
   0  the permissions match once the ACLs are added
-  1  the permissions would differ
+  1  the permissions would differ, or a KafkaUser or pair got no Role
   2  invalid usage or unreadable input`,
 		Example: `  # Migrate clients from passwords to certificates, one at a time
   sluice acl translate -f acls.txt \
@@ -41,22 +48,35 @@ Exit codes:
   sluice acl translate --live User:CN=checkout \
     User:spiffe://cluster.local/ns/shop/sa/checkout
 
+  # Write Roles for the clients of the cluster's KafkaUsers
+  sluice acl translate --kafka-users > roles.yaml
+
   # Print an ACL listing instead of commands
   sluice acl translate -k overlays/prod -o list User:mail User:CN=mail`,
 		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE:              app.Running(w.translate),
 	}
+	command.RunE = app.Running(func(ctx context.Context, arguments []string) error {
+		switch flags := command.Flags(); {
+		case kafkaUsers && w.form != asRoles && (flags.Changed("output") || flags.Changed("to")):
+			return errors.New("--kafka-users only writes Roles; remove --output")
+		case kafkaUsers || w.form == asRoles:
+			return w.translateToRoles(ctx, arguments, kafkaUsers)
+		default:
+			return w.translate(ctx, arguments)
+		}
+	})
+	command.Flags().BoolVar(&kafkaUsers, "kafka-users", false, "write Roles for the service accounts of the workloads that use KafkaUsers")
 	w.aclsFlag(command)
 	w.bootstrapFlag(command)
 	w.clusterFlags(command)
 	w.ContextFlag(command)
 	w.SettingsFlag(command)
-	w.formFlag(command, asCommands, asList)
+	w.formFlag(command, asCommands, asList, asRoles)
 	return command
 }
 
 func (w *aclWriter) translate(ctx context.Context, arguments []string) error {
-	names, err := pairs(arguments)
+	moves, err := parseMoves(arguments, false)
 	if err != nil {
 		return err
 	}
@@ -66,19 +86,13 @@ func (w *aclWriter) translate(ctx context.Context, arguments []string) error {
 	}
 	w.printWarnings(all)
 	index := all.Index()
-	hasACLs := func(principal string) bool {
-		return slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == principal && !b.IsReceipt() })
-	}
-	for _, old := range slices.Sorted(maps.Keys(names)) {
-		// ACLs that were added for a SPIFFE ID without a type can be moved to the right principal.
-		if !hasACLs(old) && withType(old) != old {
-			names[withType(old)] = names[old]
-			delete(names, old)
-			old = withType(old)
+	names := map[string]string{}
+	for _, m := range moves {
+		old, err := knownPrincipal(index, m.from)
+		if err != nil {
+			return err
 		}
-		if !hasACLs(old) {
-			return fmt.Errorf("no ACLs found for %s", old)
-		}
+		names[old] = m.to
 	}
 	if !all.Proxied && w.losesHosts(index, names) {
 		return app.Exit(app.ExitFindings, nil)
@@ -114,16 +128,18 @@ func (w *aclWriter) losesHosts(index *access.Index, names map[string]string) (lo
 	return lost
 }
 
-// pairs parses OLD NEW argument pairs into a map from old to new principal.
-func pairs(arguments []string) (map[string]string, error) {
+// parseMoves parses OLD NEW argument pairs. With repeatOld, one principal may have several successors.
+func parseMoves(arguments []string, repeatOld bool) (moves []move, err error) {
 	if len(arguments) == 0 || len(arguments)%2 != 0 {
 		return nil, errors.New("specify principals in pairs: OLD NEW")
 	}
-	names := map[string]string{}
 	var all []string
 	for i := 0; i < len(arguments); i += 2 {
-		names[arguments[i]] = withType(arguments[i+1])
-		all = append(all, arguments[i], withType(arguments[i+1]))
+		next := move{arguments[i], withType(arguments[i+1])}
+		if !repeatOld || !slices.ContainsFunc(moves, func(m move) bool { return m.from == next.from }) {
+			all = append(all, next.from)
+		}
+		moves, all = append(moves, next), append(all, next.to)
 	}
 	for i, name := range all {
 		if err := validatePrincipal(name); err != nil {
@@ -133,5 +149,16 @@ func pairs(arguments []string) (map[string]string, error) {
 			return nil, fmt.Errorf("%s is specified twice", name)
 		}
 	}
-	return names, nil
+	return moves, nil
+}
+
+// knownPrincipal returns the spelling of a principal that has ACLs. Those that were added for a SPIFFE
+// ID without a type can be moved to the right principal.
+func knownPrincipal(index *access.Index, written string) (string, error) {
+	for _, principal := range []string{written, withType(written)} {
+		if slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == principal && !b.IsReceipt() }) {
+			return principal, nil
+		}
+	}
+	return "", fmt.Errorf("no ACLs found for %s", withType(written))
 }

@@ -25,6 +25,8 @@ type Grant struct {
 	// Subject is a ServiceAccount, or a User whose name is a Kafka principal.
 	Subject access.RoleSubject
 	Needs   []access.Requirement
+	// Denies go in the annotation of the Role.
+	Denies []access.Binding
 }
 
 // Manifest returns both objects as YAML. It fails unless the controller reads them as exactly the Needs.
@@ -45,7 +47,11 @@ func (g *Grant) Manifest() (string, error) {
 	if namespace, name, ok := g.Subject.Account(); ok {
 		subject = fmt.Sprintf("{kind: ServiceAccount, name: %s, namespace: %s}", scalar(name), scalar(namespace))
 	}
-	name := g.name(needs[0], subject+rules.String())
+	denies := ""
+	if len(g.Denies) > 0 {
+		denies = access.WriteList(g.Denies)
+	}
+	name := g.name(needs[0], subject+rules.String()+denies)
 	metadata, labels := "name: "+name, ""
 	if g.Namespace != "" {
 		metadata += ", namespace: " + scalar(g.Namespace)
@@ -53,9 +59,13 @@ func (g *Grant) Manifest() (string, error) {
 	if g.Cluster != "" {
 		labels = fmt.Sprintf(", labels: {%s: %s}", ClusterLabel, scalar(g.Cluster))
 	}
+	roleMetadata := metadata
+	if denies != "" { // the annotation needs no binding, so the Role has the label too
+		roleMetadata += fmt.Sprintf("%s, annotations: {%s: %q}", labels, access.RoleAnnotation, denies)
+	}
 	return fmt.Sprintf(`apiVersion: %[1]s/v1
 kind: Role
-metadata: {%[2]s}
+metadata: {%[7]s}
 rules:
 %[3]s---
 apiVersion: %[1]s/v1
@@ -64,7 +74,7 @@ metadata: {%[2]s%[4]s}
 roleRef: {apiGroup: %[1]s, kind: Role, name: %[5]s}
 subjects:
 - %[6]s
-`, RoleKind.Group, metadata, rules.String(), labels, name, subject), nil
+`, RoleKind.Group, metadata, rules.String(), labels, name, subject, roleMetadata), nil
 }
 
 // check returns an error for a field that the API server or the controller would reject.

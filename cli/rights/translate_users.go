@@ -1,0 +1,212 @@
+package rights
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/pipeline"
+)
+
+// This file finds the service accounts that take over the permissions of KafkaUsers.
+
+// loadWithClients is like load, and reads all workloads of the cluster too, also those without pods.
+func (r *aclOptions) loadWithClients(ctx context.Context) (*inventory.Set, error) {
+	if len(r.acls) > 0 || r.brokers.given() {
+		return r.load(ctx)
+	}
+	all := &inventory.Set{Inventory: &inventory.Inventory{}}
+	state, err := loadCluster(ctx, all.Inventory, r.App, &r.connection, objectref.Ref{})
+	if err == nil {
+		err = state.addTemplates(ctx, []objectref.Ref{{Kind: "deployment"}, {Kind: "statefulset"}, {Kind: "daemonset"}, {Kind: "cronjob"}})
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w; to read manifests instead, pass them with -f", err)
+	}
+	return all, r.finishCluster(all)
+}
+
+// usage is the evidence that a workload authenticates as a principal.
+type usage int
+
+const (
+	unused usage = iota
+	// claimed is for a workload that names the user. Any workload can do that without having its credentials.
+	claimed
+	// proven is for one that does so in the KafkaUser's namespace, which has the credentials.
+	proven
+)
+
+func (t *rolesTranslation) usage(client *pipeline.Client, principal string) usage {
+	inv, user := t.all.Inventory, t.all.UserOf(principal)
+	home := user != nil && user.Object.Namespace == client.Object.Namespace
+	var listeners []*pods.ClientListener
+	for _, endpoint := range inv.Endpoints(client) {
+		listeners = append(listeners, endpoint.Listener)
+	}
+	for _, listener := range t.listeners {
+		connects := slices.Contains(listeners, listener)
+		hasSecret := user != nil && listener.Cluster.Name != "" && client.Secrets[listener.SecretPrefix+user.Object.Name]
+		uses := connects && (hasSecret || pipeline.Arrive(client, listener, inv.Users()).Principal == principal)
+		if home && (uses || hasSecret) {
+			return proven
+		}
+		if uses {
+			return claimed
+		}
+	}
+	return unused
+}
+
+// discover adds a move for each service account whose workloads all provably use one KafkaUser and no
+// other. It reports the other clients of KafkaUsers, unless an argument names their account.
+func (t *rolesTranslation) discover() error {
+	var users []string
+	for _, object := range t.all.Objects {
+		if object.Principal != "" && !slices.Contains(users, object.Principal) {
+			users = append(users, object.Principal)
+		}
+	}
+	if len(users) == 0 {
+		return errors.New("found no KafkaUsers for this Kafka cluster")
+	}
+	slices.Sort(users)
+	named := slices.Clone(t.moves)
+	for _, user := range users {
+		var seen []string
+		for _, client := range t.clients {
+			if slices.Contains(seen, client.Account()) || t.usage(client, user) == unused {
+				continue
+			}
+			seen = append(seen, client.Account())
+			next := move{user, t.principalOf(client)}
+			if slices.Contains(named, next) {
+				continue
+			}
+			if why := t.doubtAbout(client, next, users); why != "" {
+				t.omit(next, fmt.Sprintf("%s; to accept that, add the arguments %s %s", why, next.from, next.to))
+			} else {
+				t.moves = append(t.moves, next)
+			}
+		}
+		if len(seen) == 0 && !slices.ContainsFunc(named, func(m move) bool { return m.from == user }) {
+			t.incomplete = true
+			t.Complain(fmt.Errorf("no Role for %s: no workload is seen to use it; keep it, or add the arguments %s NEW", t.describe(user), user))
+		}
+	}
+	return nil
+}
+
+// doubtAbout returns why a move may give a workload permissions that it does not have, or "".
+func (t *rolesTranslation) doubtAbout(client *pipeline.Client, m move, users []string) string {
+	for _, other := range users {
+		if other != m.from && slices.ContainsFunc(t.clientsOf(m.to), func(one *pipeline.Client) bool { return t.usage(one, other) != unused }) {
+			return "this service account also uses " + t.describe(other)
+		}
+	}
+	if gains := t.newcomers(m); gains != "" {
+		return gains
+	}
+	if t.usage(client, m.from) == claimed {
+		return fmt.Sprintf("%s is in another namespace, so it is unknown whether it has the user's credentials", client.Object)
+	}
+	return ""
+}
+
+// newcomers describes the workloads that only get the old principal's permissions through a move, or returns "".
+func (t *rolesTranslation) newcomers(m move) string {
+	var names []string
+	for _, client := range t.clientsOf(m.to) {
+		if client.SharesAccount() {
+			return fmt.Sprintf("every pod in namespace %s without a service account of its own gains access", client.Object.Namespace)
+		}
+		if t.usage(client, m.from) == unused {
+			names = append(names, client.Object.String())
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return fmt.Sprintf("this service account is also that of %s, which is not seen to use %s and gains access", inventory.Abbreviate(sortedSet(names)), t.describe(m.from))
+}
+
+func (t *rolesTranslation) principalOf(client *pipeline.Client) string {
+	_, name, _ := strings.Cut(client.Account(), "/sa/")
+	return t.naming(client.Object.Namespace, name)
+}
+
+// clientsOf returns the workloads whose service account has a principal.
+func (t *rolesTranslation) clientsOf(principal string) []*pipeline.Client {
+	if t.byPrincipal == nil {
+		t.byPrincipal = map[string][]*pipeline.Client{}
+		for _, client := range t.clients {
+			t.byPrincipal[t.principalOf(client)] = append(t.byPrincipal[t.principalOf(client)], client)
+		}
+	}
+	return t.byPrincipal[principal]
+}
+
+// describe names a principal by its KafkaUser, if it has one.
+func (t *rolesTranslation) describe(principal string) string {
+	if user := t.all.UserOf(principal); user != nil {
+		return user.Object.String()
+	}
+	return principal
+}
+
+// sideEffects returns what a move changes apart from the principal, and what keeps its workloads from making it.
+func (t *rolesTranslation) sideEffects(m move) (notes []error) {
+	if gains := t.newcomers(m); gains != "" {
+		notes = append(notes, fmt.Errorf("%s: %s", m.to, gains))
+	}
+	for _, source := range t.all.Inventory.Grants {
+		if source.ACLSource == t.all.UserOf(m.from) && len(source.Root.At("spec", "quotas").Entries()) > 0 {
+			notes = append(notes, fmt.Errorf("the quotas of %s do not apply to %s; set client limits for it instead", source.Object, m.to))
+		}
+	}
+	for _, client := range t.clientsOf(m.to) {
+		because := ""
+		for _, listener := range t.listeners {
+			if listener.By != pods.KnownByMesh {
+				continue
+			}
+			arrives := pipeline.Arrive(client, listener, nil)
+			if because = arrives.Because; arrives.Principal != "" {
+				because = ""
+				break
+			}
+		}
+		if because != "" && t.usage(client, m.from) != unused {
+			notes = append(notes, fmt.Errorf("keep %s, because %s may be unable to use mesh identity: %s", t.describe(m.from), client.Object, because))
+		}
+	}
+	return notes
+}
+
+// roleContent splits ACLs into the rules and the Deny ACLs of a Role for another principal.
+func roleContent(acls []access.Binding, principal string) (needs []access.Requirement, denies []access.Binding, err error) {
+	for _, b := range acls {
+		if b.Host != access.Anywhere {
+			return nil, nil, fmt.Errorf("the ACL %q depends on the client's address, which a Role cannot express and brokers do not see behind istio-proxy", b)
+		}
+		effective := b.Resource.Operations() | access.All
+		if b.Resource == access.Cluster {
+			effective |= access.Delete
+		}
+		// A Role rejects the operations that do not apply to a resource, which Kafka stores and ignores.
+		switch b.Principal = principal; {
+		case b.Operation&effective == 0:
+		case b.Deny:
+			denies = append(denies, b)
+		default:
+			needs = append(needs, access.Requirement{Pattern: b.Pattern, Operation: b.Operation & effective})
+		}
+	}
+	return needs, denies, nil
+}
