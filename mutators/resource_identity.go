@@ -280,7 +280,11 @@ func (p *resourcePart) featurePlans(ctx context.Context, review *Review) []featu
 	broker, _ := features.OfResource(p.root)
 	plans := broker.Plans(&review.Settings.Identity)
 	for i := range plans {
-		if plan := &plans[i]; plan.ReplacesAuthorizer() {
+		plan := &plans[i]
+		if plan.Skip != "" {
+			plan.Writes = nil // the operator would restart every node for a property without effect
+		}
+		if plan.ReplacesAuthorizer() {
 			if why := p.nodesWithoutPlugin(ctx, review); why != "" {
 				plan.Writes, plan.Skip = nil, plan.Off+": every node would need the plugin for its authorizer, and "+why
 			}

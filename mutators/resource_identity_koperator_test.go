@@ -89,3 +89,17 @@ func TestKoperatorIdentityInShadowMode(t *testing.T) {
 		t.Errorf("changed %v to %s", changes, root.AppendJSON(nil))
 	}
 }
+
+func TestKoperatorGetsNoPropertyForASkippedFeature(t *testing.T) {
+	t.Parallel()
+	s := resourceSettings()
+	s.Identity.PartitionACLs = true
+	const spec = "kRaft: true, readOnlyConfig: authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer, brokers: [{id: 0, brokerConfig: {processRoles: [broker, controller]}}]"
+	for image, want := range map[string]bool{"": false, ", clusterImage: 'kafka:2.13-3.4.1'": false, ", clusterImage: 'kafka:2.13-3.9.2'": true} {
+		root, _, skips := mutateResource(t, koperator(spec+image, ""), s)
+		skipped := slices.ContainsFunc(skips, func(skip Skip) bool { return skip.Reason == verdict.PrincipalPartitionACLsSkipped })
+		if config := root.At("spec", "readOnlyConfig").Text(); strings.Contains(config, "sluice.partition.acls") != want || skipped == want {
+			t.Errorf("%q: skipped: %t, and the config is\n%s", image, skipped, config)
+		}
+	}
+}
