@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -67,7 +68,9 @@ func (p *pod) credentials(all []facts.Instance) []facts.Instance {
 			found.option(option.Text, option.Place)
 		}
 		for name, set := range one.Lines() {
-			found.setting(name, set)
+			if !isGenerated(one, name) {
+				found.setting(name, set)
+			}
 		}
 	}
 	for _, container := range p.Containers() {
@@ -89,6 +92,20 @@ func (p *pod) credentials(all []facts.Instance) []facts.Instance {
 		all = append(all, one)
 	}
 	return all
+}
+
+// koperatorKeystores is where Koperator mounts the keystores whose passwords it writes into the config.
+const koperatorKeystores = "/var/run/secrets/java.io/keystores"
+
+// isGenerated reports whether Koperator wrote a keystore password itself. It overrides any value from
+// the resource, so no user can move it to a Secret.
+func isGenerated(p *workload.Process, property string) bool {
+	prefix, ok := strings.CutSuffix(property, "ssl.keystore.password")
+	if !ok || p.Owner == nil || p.Owner.Resource != surroundings.KoperatorCluster.Name {
+		return false
+	}
+	location, _ := p.Property(prefix + "ssl.keystore.location")
+	return strings.HasPrefix(location.Value, koperatorKeystores)
 }
 
 // credentialFinder collects credentials, without duplicates.

@@ -61,6 +61,20 @@ func TestCredentials(t *testing.T) {
 	}
 }
 
+func TestKeystorePasswordsThatKoperatorGeneratesAreNoCredentials(t *testing.T) {
+	const generated = "/var/run/secrets/java.io/keystores/server/a/keystore.jks"
+	for _, test := range []struct {
+		label, location string
+		want            bool
+	}{{"kafka_cr", generated, false}, {"kafka_cr", "/own/keystore.jks", true}, {"team", generated, true}} {
+		w, _ := factstest.Recognised(t, fmt.Sprintf(`{apiVersion: v1, kind: Pod, metadata: {name: k, labels: {%s: k}}, spec: {containers: [{name: kafka, image: x, command: [kafka-server-start.sh,
+			/config/broker-config, --override, listener.name.a.ssl.keystore.location=%s, --override, listener.name.a.ssl.keystore.password=hunter2]}]}}`, test.label, test.location))
+		if got := slices.ContainsFunc(policies.Facts(t.Context(), w, factstest.Modern), func(sheet facts.Sheet) bool { return sheet.Subject == facts.Credential }); got != test.want {
+			t.Errorf("%+v: reported: %t", test, got)
+		}
+	}
+}
+
 func TestCredentialsAreBounded(t *testing.T) {
 	const bound = 64
 	var env strings.Builder

@@ -19,7 +19,7 @@ package sluice.security
 #     Kafka logs passwords as [hidden], but anyone who can read pods can see them, and they
 #     appear in the audit log, backups and version control history. Kafka Connect also logs its
 #     JVM options, including passwords. The rule ignores truststore passwords, which protect
-#     nothing secret.
+#     nothing secret, and the keystore passwords that Koperator generates, which you cannot move.
 #   fix: |
 #     Move the password to a Secret. Reference it with secretKeyRef, or mount it and use a
 #     config provider, as in ${file:/mnt/kafka/passwords.properties:keystore}. Then rotate the
