@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
+	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -130,12 +131,16 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	catalogue := workload.By(s.Catalogue())
 	sites := multicluster.Read(ctx, state)
 	var operators []surroundings.Object
+	var nodes drift.Nodes
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		if err != nil {
 			return err
 		}
 		w := catalogue.Recognise(ctx, root, "", state)
+		if w != nil {
+			nodes.Add(w) // in a loop, the pod is often being deleted
+		}
 		if isTerminated(root) {
 			return nil
 		}
@@ -160,6 +165,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		c.checkAdmission(ctx, &pod, w, s, state)
 		c.checkIdentity(ctx, &pod, w, &s)
 		pod.checkContainers(w)
+		pod.checkApplied(w)
 		report.addNode(ctx, w, sites)
 		report.PodModes = report.PodModes.plus(pod.Mesh)
 		report.Pods = append(report.Pods, pod)
@@ -180,6 +186,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	if err := report.checkOperators(ctx, c, s, append(operators, c.operatorsElsewhere(ctx)...)); err != nil {
 		return nil, err
 	}
+	report.checkReplacements(ctx, c, &nodes)
 	// The clients of a namespace may use brokers in another.
 	if len(report.Pods) > 0 || len(c.names.Namespaces) > 0 {
 		report.checkConnections(ctx, c, s)

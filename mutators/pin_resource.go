@@ -13,7 +13,8 @@ import (
 )
 
 // PinnedResource is Resource after PinSidecar. All nodes of a cluster get a sidecar or none does,
-// because sidecars send plaintext to ambient pods behind a headless Service.
+// because sidecars send plaintext to ambient pods behind a headless Service. It also keeps Istio from
+// overwriting what the operator compares, which the webhook does not do either.
 func PinnedResource(
 	ctx context.Context, resource *operators.Resource, editor *document.Editor, s *settings.Settings, state surroundings.Surroundings, namespace, istio string,
 ) (changes []Change, skips []Skip) {
@@ -39,7 +40,14 @@ func PinnedResource(
 	}
 	pinned := len(plans) > 0 && plans[0].mode == settings.Enforce && plans[0].proceeds() && plans[0].harms == nil
 	more, skipped := mutateParts(ctx, resource, resource.Root, editor, s, state, namespace, istio, pinned)
-	return append(changes, more...), append(skips, skipped...)
+	changes, skips = append(changes, more...), append(skips, skipped...)
+	for _, part := range nodes {
+		review := part.review(s, state, namespace)
+		part.keepCompared(ctx, review)
+		part.write(review)
+		changes, skips = append(changes, review.Changes...), append(skips, review.Skips...)
+	}
+	return changes, skips
 }
 
 // nodeParts returns the parts of a resource that have their own template for brokers or controllers.

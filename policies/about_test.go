@@ -16,7 +16,7 @@ var incidental = strings.Fields(`
 	broker_version client_version image_tag istio_version kafka_version old_protocol_version version_evidence zookeeper_version
 
 	acl_risk_detail ambiguous_account changes_all cluster_namespace controllers copies_in_sync_property disagrees_with feature_detail link_variable
-	offsets_need other_namespace other_protocol partition_acls_detail plain_by plug_in_property protocol protocol_word proxy_config_error racked_beside refused_probe_port rejection
+	offsets_need other_namespace other_protocol overwritten_probe overwritten_scrape partition_acls_detail plain_by plug_in_property protocol protocol_word proxy_config_error racked_beside refused_probe_port rejection
 	serves super_user_without_cn unauthenticated_detail`)
 
 // A message that names something which about lacks would let one finding hide another in a baseline.

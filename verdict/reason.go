@@ -44,7 +44,7 @@ type Reason struct {
 }
 
 // table holds all reasons, sorted by code.
-var table = slices.SortedFunc(slices.Values(slices.Concat(reasons, auditReasons, companionReasons, exposeReasons, identityReasons, linkReasons, networkReasons, orderReasons, rackReasons, ruleReasons)), func(a, b Reason) int { return cmp.Compare(a.Code, b.Code) })
+var table = slices.SortedFunc(slices.Values(slices.Concat(reasons, auditReasons, companionReasons, driftReasons, exposeReasons, identityReasons, linkReasons, networkReasons, orderReasons, rackReasons, ruleReasons)), func(a, b Reason) int { return cmp.Compare(a.Code, b.Code) })
 
 // Lookup returns the reason for a code and whether it exists.
 func Lookup(code Code) (Reason, bool) {

@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
@@ -63,6 +64,8 @@ type pod struct {
 	poolWithRack func() string
 	// companions are the workload's missing companion objects.
 	companions []facts.Companion
+	// conflicts are the fields that an operator compares and Istio overwrites.
+	conflicts []drift.Conflict
 	// described is set if the pod is derived from an operator's resource, and nil for a real pod or
 	// template.
 	described *operators.DescribedPod
@@ -137,6 +140,7 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 	p.hasIstioObjects = func() bool {
 		return whole.Config != nil || slices.ContainsFunc(istioKinds, func(kind surroundings.Kind) bool { return len(state.NamespacesWith(kind, "")) > 0 })
 	}
+	p.conflicts = drift.OfPod(ctx, w, state)
 	p.policies = policiesOf(ctx, w, state)
 	p.resolve = func(host string) (mesh.Host, surroundings.Knowledge) {
 		resolution := topology.Resolve(ctx, state, topology.Origin{Namespace: w.Object.Namespace, Pod: w.Pod}, host)

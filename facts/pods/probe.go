@@ -2,25 +2,21 @@ package pods
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/internal/rules/readiness"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-var rewriteKeys = []string{"metadata", "annotations", "sidecar.istio.io/rewriteAppHTTPProbers"}
+var rewriteKeys = []string{"metadata", "annotations", string(drift.Probes)}
 
-// probesRewritten reports whether Istio rewrites the pod's probes to go through its agent. An
-// annotation that is not a boolean is ignored (ShouldRewriteAppHTTPProbers in pkg/kube/inject).
+// probesRewritten reports whether Istio rewrites the pod's probes to go through its agent.
 func (p *pod) probesRewritten() bool {
-	if explicit, err := strconv.ParseBool(p.Pod.At(rewriteKeys...).Text()); err == nil {
-		return explicit
-	}
-	return p.rewrites
+	return drift.Probes.Applies(p.rewrites, p.Pod.At("metadata", "annotations"))
 }
 
 // request is a probe or hook request from the kubelet to a container.
@@ -31,9 +27,6 @@ type request struct {
 	port int
 }
 
-// requests are the container fields that can define one.
-var requests = [][]string{{"startupProbe"}, {"readinessProbe"}, {"livenessProbe"}, {"lifecycle", "postStart"}, {"lifecycle", "preStop"}}
-
 // plainRequests returns the kubelet requests that reach the sidecar without mTLS. TCP probes are
 // omitted, because they succeed in any mTLS mode.
 func (p *pod) plainRequests() []request {
@@ -42,7 +35,7 @@ func (p *pod) plainRequests() []request {
 	}
 	var all []request
 	for _, container := range slices.Concat(p.Pod.At("spec", "containers").Items(), p.Pod.At("spec", "initContainers").Items()) {
-		for _, keys := range requests {
+		for _, keys := range drift.HandlerFields {
 			for _, way := range []string{"httpGet", "grpc"} {
 				asked := container.At(keys...).Get(way)
 				port := workload.ContainerPort(container, asked.Get("port"))

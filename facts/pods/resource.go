@@ -5,6 +5,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -17,6 +18,7 @@ var resourceFacts = []string{
 	"subject", "container", "in_mesh", facts.MeshModeFact,
 	"authorizer", "allow_everyone", "super_users", "super_users_anonymous", "anonymous_removable", "anonymous_remedy", "super_user_malformed",
 	"super_users_joined", "super_user_default_account", "super_user_gateway", "waypoint",
+	"pod_compared", "overwritten_probe", "overwritten_scrape",
 	"grace", "grace_seconds", "pre_stop_seconds",
 	"privileged", "runs_as_root", "capability", "privilege_escalation", "image_tag", "image_moves",
 	"jmx", "debugger", "debugger_open", "heap_mib", "heap_is_share", "heap_fits", "memory_limit_mib", "memory_unbounded",
@@ -40,6 +42,9 @@ func ObserveResource(ctx context.Context, root *document.Node, namespace string,
 			continue
 		}
 		p := &pod{Workload: described.Workload, described: described, membership: described.InMesh(ctx, state), companions: missing}
+		for _, predicted := range drift.OfResource(ctx, root, resource.Parts[i].Node, state) {
+			p.conflicts = append(p.conflicts, predicted.Conflict)
+		}
 		p.poolWithRack = poolWithRack(ctx, root, described.Object.Namespace, state)
 		p.waypointOf = func(principal string) string { return mesh.WaypointOfPrincipal(ctx, state, principal) }
 		p.limitRanges, _ = state.Objects(ctx, surroundings.LimitRange, described.Object.Namespace)

@@ -17,6 +17,7 @@ var resourceEdits = []edit{
 	{rule: "mesh/limit-per-address", deployment: "strimzi-pools", old: "min.insync.replicas: 2", new: "max.connections.per.ip: 100"},
 
 	{rule: "security/broken-tls-version", deployment: "koperator", old: "auto.create.topics.enable=false", new: "ssl.enabled.protocols=TLSv1"},
+	{rule: "mesh/operator-replaces-pods", deployment: "koperator", old: "      brokerAnnotations:\n", new: "      brokerAnnotations:\n        prometheus.io/port: \"9020\"\n", at: "prometheus.io/port"},
 	{rule: "security/password-in-the-open", deployment: "koperator", old: "auto.create.topics.enable=false", new: "ssl.keystore.password=changeit"},
 
 	{rule: "quorum/even-number-of-voters", deployment: "zookeeper-operator", old: "replicas: 3", new: "replicas: 2"},

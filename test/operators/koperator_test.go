@@ -10,8 +10,11 @@ import (
 
 	"github.com/banzaicloud/k8s-objectmatcher/patch"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document/documenttest"
+	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -31,6 +34,16 @@ func differs(t *testing.T, current, desired *corev1.Pod) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// The audit must find a changed field exactly if the operator does.
+	pod := current.DeepCopy()
+	pod.OwnerReferences = []metav1.OwnerReference{{APIVersion: "kafka.banzaicloud.io/v1beta1", Kind: "KafkaCluster", Name: "events", Controller: new(true)}}
+	data, err := json.Marshal(pod)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if field, err := drift.Changed(documenttest.Parse(t, string(data))); err != nil || (field == "") != result.IsEmpty() {
+		t.Errorf("the operator's patch is %s, and the audit reports %q, %v", result.Patch, field, err)
+	}
 	if result.IsEmpty() {
 		return ""
 	}
@@ -47,8 +60,32 @@ func applied(t *testing.T, desired *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
+// afterInject returns the fixtures' pods with the annotation that sluice inject gives KRaft controllers.
+func afterInject(t *testing.T) []*corev1.Pod {
+	t.Helper()
+	pods := podsOf(t, "koperator*")
+	for _, pod := range pods {
+		if pod.Labels["isControllerNode"] == "true" {
+			pod.Annotations = map[string]string{rewriteProbes: "false"}
+		}
+	}
+	return pods
+}
+
+func TestKoperatorSeesWhatIstioOverwrites(t *testing.T) {
+	scraped := podsOf(t, "koperator")[0]
+	scraped.Annotations = map[string]string{"prometheus.io/port": "9020"}
+	for field, desired := range map[string]*corev1.Pod{"tcpSocket": podsOf(t, "koperator-kraft")[0], "prometheus.io/port": scraped} {
+		for _, native := range []bool{false, true} {
+			if patch := differs(t, created(t, applied(t, desired), native), desired); !strings.Contains(patch, field) {
+				t.Errorf("native=%v: the patch %q lacks %s", native, patch, field)
+			}
+		}
+	}
+}
+
 func TestKoperatorSeesNoDifferenceInWhatSluiceChanges(t *testing.T) {
-	for _, desired := range podsOf(t, "koperator*") {
+	for _, desired := range afterInject(t) {
 		for _, native := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s native=%v", desired.GenerateName, native), func(t *testing.T) {
 				current := created(t, applied(t, desired), native)
@@ -94,7 +131,7 @@ func TestKoperatorSeesNoDifferenceInBrokersWithTheIdentity(t *testing.T) {
 }
 
 func TestWithoutSluiceKoperatorSeesNoDifferenceEither(t *testing.T) {
-	for _, desired := range podsOf(t, "koperator*") {
+	for _, desired := range afterInject(t) {
 		if patch := differs(t, running(injected(received(applied(t, desired)), false)), desired); patch != "" {
 			t.Errorf("%s: what stands for the API server and for Istio differs by\n%s", desired.GenerateName, patch)
 		}

@@ -12,6 +12,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/document"
@@ -161,7 +162,10 @@ func received(pod *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
-// injected returns a pod with istio-proxy, as Istio's webhook adds it after Sluice's.
+const rewriteProbes = "sidecar.istio.io/rewriteAppHTTPProbers"
+
+// injected returns a pod with istio-proxy, as Istio's webhook adds it after Sluice's. test/istio runs
+// the real injector on Koperator's pods.
 func injected(pod *corev1.Pod, native bool) *corev1.Pod {
 	pod = pod.DeepCopy()
 	proxy := corev1.Container{Name: "istio-proxy", Image: "docker.io/istio/proxyv2:1.31.0", Args: []string{"proxy", "sidecar"}}
@@ -177,6 +181,14 @@ func injected(pod *corev1.Pod, native bool) *corev1.Pod {
 		pod.Annotations = map[string]string{}
 	}
 	pod.Annotations["sidecar.istio.io/status"] = `{"initContainers":["istio-init"],"containers":["istio-proxy"]}`
+	if pod.Annotations["prometheus.istio.io/merge-metrics"] != "false" {
+		pod.Annotations["prometheus.io/port"], pod.Annotations["prometheus.io/path"] = "15020", "/stats/prometheus"
+	}
+	for _, container := range pod.Spec.Containers {
+		if probe := container.ReadinessProbe; probe != nil && probe.Exec == nil && pod.Annotations[rewriteProbes] != "false" {
+			probe.ProbeHandler = corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: "/app-health/" + container.Name + "/readyz", Port: intstr.FromInt32(15020)}}
+		}
+	}
 	pod.Labels["security.istio.io/tlsMode"] = "istio"
 	return pod
 }

@@ -23,7 +23,7 @@ package sluice.mesh
 #   fix: |
 #     Remove the annotation, or set it to "true" if the injector's values disable rewriting.
 #     Alternatively, set the port to PERMISSIVE in portLevelMtls of a PeerAuthentication that
-#     selects the pods.
+#     selects the pods. Koperator's nodes need the annotation, so use that or an exec probe there.
 #   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/ops/configuration/mesh/app-health-check/
 findings contains {
@@ -32,6 +32,19 @@ findings contains {
 	"message": sprintf("this %s always fails: port %d accepts only mTLS, and the kubelet has no certificate", [input.refused_probe, input.refused_probe_port]),
 } if {
 	input.rewrites_probes == false
+	input.pod_compared == false
+	input.refused_probe != ""
+	input.in_mesh != "no"
+}
+
+findings contains {
+	"rule": "mesh/probe-without-mtls",
+	"fact": "refused_probe",
+	"message": sprintf("this %s always fails: port %d accepts only mTLS, and the kubelet has no certificate", [input.refused_probe, input.refused_probe_port]),
+	"advice": "Use an exec probe, or set the port to PERMISSIVE in portLevelMtls of a PeerAuthentication. If Istio rewrote the probe, the operator would keep replacing the pod.",
+} if {
+	input.rewrites_probes == false
+	input.pod_compared == true
 	input.refused_probe != ""
 	input.in_mesh != "no"
 }

@@ -19,3 +19,8 @@ test_probe_without_mtls_reports_rejected_probe if {
 test_probe_without_mtls_ignores_accepted_probe if count(probe_without_mtls_findings({"refused_probe": ""})) == 0
 
 test_probe_without_mtls_ignores_pod_outside_mesh if count(probe_without_mtls_findings({"in_mesh": "no"})) == 0
+
+test_probe_without_mtls_keeps_the_annotation_that_an_operator_needs if {
+	some finding in probe_without_mtls_findings({"pod_compared": true})
+	startswith(finding.advice, "Use an exec probe")
+}

@@ -18,7 +18,8 @@ package sluice.mesh
 #     Since Istio 1.12, these probes are rewritten so that the sidecar agent connects to the
 #     application directly. The annotation sidecar.istio.io/rewriteAppHTTPProbers: "false" or
 #     the injector's values disable this. A rolling restart then continues before the previous
-#     broker is back.
+#     broker is back. Koperator's nodes are not reported, because they need the annotation; see
+#     mesh/operator-replaces-pods.
 #   fix: Remove the annotation, or use an exec probe.
 #   versions: All Istio versions. Before 1.12, tcpSocket probes are never rewritten.
 #   source: https://istio.io/latest/docs/ops/configuration/mesh/app-health-check/
@@ -28,6 +29,7 @@ findings contains {
 	"message": sprintf("this %s always succeeds: istio-proxy accepts the connection even if %s is not listening", [input.tcp_probe, input.container]),
 } if {
 	input.rewrites_probes == false
+	input.pod_compared == false
 	input.tcp_probe != ""
 	input.in_mesh != "no"
 }

@@ -18,3 +18,5 @@ test_tcp_probe_always_passes_ignores_rewritten_probe if count(tcp_probe_always_p
 test_tcp_probe_always_passes_ignores_other_probes if count(tcp_probe_always_passes_findings({"rewrites_probes": false, "tcp_probe": ""})) == 0
 
 test_tcp_probe_always_passes_ignores_pod_outside_mesh if count(tcp_probe_always_passes_findings({"rewrites_probes": false, "in_mesh": "no"})) == 0
+
+test_tcp_probe_always_passes_ignores_pod_that_needs_the_annotation if count(tcp_probe_always_passes_findings({"rewrites_probes": false, "pod_compared": true})) == 0
