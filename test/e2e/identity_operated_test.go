@@ -24,6 +24,10 @@ type operated struct {
 	resource, pods string
 	// port is the TLS port of the nodes and the operator's own clients.
 	port int
+	// servicePerPod is as in securedCluster.
+	servicePerPod bool
+	// settled checks the pods that run with the output of sluice inject, if it is not nil.
+	settled func(t *testing.T, namespace string, pods []string)
 	// configure generates a node's broker config.
 	configure func(t *testing.T, c *configuration, resource *unstructured.Unstructured)
 	// migrate takes the resource through the earlier migration phases, if there are any.
@@ -49,6 +53,9 @@ func (o operated) proves(t *testing.T, c *claim) {
 				resources[0] = o.migrate(t, namespace, resources[0])
 			}
 			clients, operator := o.operate(t, namespace, withIdentity(t, namespace, resources)[0])
+			if o.settled != nil {
+				o.settled(t, namespace, clients.pods)
+			}
 			operator.grant(t, operatedNodes)
 			clients.allowsAndDenies(t)
 			if err := produce(t.Context(), t, operator, nodes); err != nil {
@@ -66,12 +73,12 @@ func (o operated) operate(t *testing.T, namespace string, resource *unstructured
 	create(t, &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "certificates"}, StringData: map[string]string{"ca.pem": authority, "pair.pem": pairs[server]},
 	})
-	clients = &securedCluster{namespace: namespace, accounts: []string{nodes, alice, bob}}
+	clients = &securedCluster{namespace: namespace, accounts: []string{nodes, alice, bob}, servicePerPod: o.servicePerPod}
 	apply(t, namespace, "kafka-client.yaml", map[string]any{"Version": kafkaNewest, "Accounts": clients.accounts})
 	for i := range operatedNodes {
 		clients.pods = append(clients.pods, fmt.Sprintf("kafka-%d", i))
 	}
-	operator = &securedCluster{namespace: namespace, accounts: clients.accounts, pods: clients.pods, authority: authority, pairs: pairs}
+	operator = &securedCluster{namespace: namespace, accounts: clients.accounts, pods: clients.pods, authority: authority, pairs: pairs, servicePerPod: o.servicePerPod}
 	var made []map[string]any
 	for i, pod := range clients.pods {
 		clients.bootstrap = append(clients.bootstrap, clients.address(pod, 9092))
@@ -80,7 +87,7 @@ func (o operated) operate(t *testing.T, namespace string, resource *unstructured
 		o.configure(t, c, resource)
 		made = append(made, map[string]any{"Name": pod, "Number": i, "Configuration": c.text()})
 	}
-	apply(t, namespace, o.pods, map[string]any{"Version": kafkaNewest, "Nodes": made})
+	apply(t, namespace, o.pods, map[string]any{"Version": kafkaNewest, "Nodes": made, "Resource": resource.Object})
 	clients.ready(t)
 	return clients, operator
 }

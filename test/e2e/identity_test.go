@@ -35,6 +35,8 @@ const (
 
 // A securedCluster has an authorizer and client pods.
 type securedCluster struct {
+	// servicePerPod is true if each pod has a Service of its name, instead of a headless one for all.
+	servicePerPod             bool
 	namespace                 string
 	accounts, pods, bootstrap []string
 	// pairs are the accounts' client certificates, signed by authority. Without them, clients use
@@ -141,6 +143,9 @@ func (g *securedCluster) ready(t *testing.T) {
 }
 
 func (g *securedCluster) address(pod string, port int) string {
+	if g.servicePerPod {
+		return fmt.Sprintf("%s.%s.svc.cluster.local:%d", pod, g.namespace, port)
+	}
 	return fmt.Sprintf("%s.%s.%s.svc.cluster.local:%d", pod, pod[:strings.LastIndexByte(pod, '-')], g.namespace, port)
 }
 

@@ -4,10 +4,13 @@ kind: KafkaCluster
 metadata: {name: kafka}
 spec:
   kRaft: true
+  headlessServiceEnabled: false
   brokerConfigGroups:
     default:
       processRoles: [controller, broker]
-      brokerAnnotations: {sluice.dev/principal-builder: enforce}
+      terminationGracePeriodSeconds: 5
+      kafkaHeapOpts: -Xmx320M
+      brokerAnnotations: {sluice.dev/principal-builder: enforce, prometheus.io/scrape: "true", prometheus.io/port: "9020"}
   brokers:
     - {id: 0, brokerConfigGroup: default}
     - {id: 1, brokerConfigGroup: default}
