@@ -45,6 +45,11 @@ func (d *Distribution) Carriers() []Carrier {
 		return []Carrier{{Kind: ByResource, Through: d.Owner.Properties, Resource: d.Owner.Resource}}
 	}
 	var all []Carrier
+	if d.Environment != nil {
+		for i := range d.Environment.Sources {
+			all = append(all, d.Environment.Sources[i].carrier())
+		}
+	}
 	for i := range d.Starts {
 		option := Carrier{Kind: ByArgument, Through: d.Starts[i].Override}
 		if option.Through != "" && !slices.ContainsFunc(all, func(c Carrier) bool { return c.Through == option.Through }) {
@@ -52,11 +57,6 @@ func (d *Distribution) Carriers() []Carrier {
 		}
 		if options := d.Starts[i].Options; options != nil {
 			all = append(all, Carrier{Kind: ByArgument, Variables: options})
-		}
-	}
-	if d.Environment != nil {
-		for i := range d.Environment.Sources {
-			all = append(all, d.Environment.Sources[i].carrier())
 		}
 	}
 	if d.Rewrite != nil {

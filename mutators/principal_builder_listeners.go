@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
@@ -54,7 +52,7 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 	names, others := plan.choose(ctx, review, config.Listeners(), near(setting, process), header)
 	if len(names)+len(others) == 0 {
 		return plan, &blocker{verdict.PrincipalNoFilter, near(setting, process), fmt.Sprintf(
-			"container %s has no plaintext listener; TLS and SASL listeners already authenticate their clients", process.Name())}
+			"container %s has no plaintext listener; TLS and SASL listeners already authenticate their clients%s", process.Name(), plaintextAdvice(process))}
 	}
 	plan.eligible = len(names) > 0
 	if !review.proxied() {
@@ -186,6 +184,9 @@ func (l *listenerPlan) blocked(process *workload.Process) *blocker {
 	for _, p := range l.properties {
 		route := process.Route(p.name, p.value)
 		if route.Kind == workload.RouteNone {
+			if route.Why == verdict.ListenNoRoute || route.Why == verdict.ListenMountedConfig {
+				route.Why = verdict.PrincipalNoRoute
+			}
 			return &blocker{route.Why, manualEditPlace(route, process), fmt.Sprintf("%s of container %s not changed: %s", p.name, process.Name(), route.Instead)}
 		}
 		if source := document.EnvEntry(process.Container, route.Env).Get("valueFrom"); route.Env != "" && source != nil && route.From == nil {
@@ -201,38 +202,4 @@ func (l *listenerPlan) blocked(process *workload.Process) *blocker {
 		replaced[route.Replace] = true
 	}
 	return nil
-}
-
-// IdentityDistributions returns the names of the catalogue entries that support mesh identity.
-func IdentityDistributions() []string {
-	return []string{"apache-kafka", "confluent-kafka", "plain-kafka"}
-}
-
-// startScriptProblem returns why the image's start script may reject an SSL listener without a
-// keystore, or "". The Apache and Confluent scripts require a keystore if an advertised listener is
-// named SSL, and Bitnami's if the protocol map contains SSL. Other images are untested.
-func (l *listenerPlan) startScriptProblem(process *workload.Process) string {
-	advertised, _ := process.Property(broker.AdvertisedProperty)
-	known := slices.Contains(IdentityDistributions(), process.Distribution.Name)
-	if !known || strings.Contains(advertised.Value, "SSL://") {
-		return "requires a keystore for SSL listeners, or is untested"
-	}
-	if isConfluentServer8(process) && slices.ContainsFunc(l.properties, func(p property) bool {
-		return p.name == broker.ProtocolMapProperty && strings.Contains(p.value, "CONTROLLER:SSL")
-	}) {
-		return "is from Confluent Server 8, which exits without a keystore if listener.security.protocol.map contains " +
-			"CONTROLLER:SSL; in a new cluster, give the controller listener another name"
-	}
-	return ""
-}
-
-// isConfluentServer8 reports whether the image's start script also checks the controller listener's
-// protocol. That applies to server/ in confluentinc/kafka-images since 8.0, which ships Kafka 4. A
-// tag without a version is assumed to match.
-func isConfluentServer8(process *workload.Process) bool {
-	image := process.Container.Get("image").Text()
-	major, _, _ := strings.Cut(process.Version, ".")
-	kafka, err := strconv.Atoi(major)
-	return process.Reading != workload.Bypassed && (err != nil || kafka >= 4) &&
-		(strings.Contains(image, "cp-server") || strings.Contains(image, "cp-enterprise-kafka"))
 }

@@ -35,7 +35,7 @@ func (f startMatch) process(pod, container *document.Node, r *candidate) *Proces
 	} else {
 		p.ConfigurationFile = configurationFile(f.start, operands)
 	}
-	p.overrides = slices.Concat(readOverrides(f.start.Override, operands), readOptions(f.start.Options, operands), p.flagOverrides())
+	p.overrides = slices.Concat(p.flagOverrides(), readOverrides(f.start.Override, operands), readOptions(f.start.Options, operands))
 	p.readMounts(pod)
 	p.Reading = p.environmentUse()
 	if f.unclear {

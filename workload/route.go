@@ -21,7 +21,7 @@ func (p *Process) Route(property, value string) Route {
 		return noRoute(verdict.OperatorOwned, "%s generates this pod from a %s; set %s in %s of that resource",
 			owner.Operator, owner.Resource, setting, cmp.Or(owner.Fields[property], owner.Properties))
 	}
-	if p.start.Override != "" {
+	if p.start.Override != "" && (!p.forwards() || p.overridden(property)) {
 		return p.routeByArgument(property, value)
 	}
 	if option, ok := p.start.OptionOf(property); ok {
@@ -34,9 +34,7 @@ func (p *Process) Route(property, value string) Route {
 		}
 		return p.routeByEnvironment(property, value)
 	case Hidden:
-		mounted := p.mounted.Get("mountPath").Text()
-		return p.byFile(verdict.ListenMountedConfig, property, value, "that file",
-			fmt.Sprintf("the config is mounted at %s, so the image ignores its environment variables", mounted))
+		return p.routeOverMount(property, value)
 	case Bypassed:
 		instead := p.bypassed(property, value)
 		route := p.orByScript(property, value, instead)
@@ -97,13 +95,13 @@ func (p *Process) configFileName() string {
 func (p *Process) routeByArgument(property, value string) Route {
 	setting := property + "=" + value
 	route := Route{Kind: RouteArgument, Value: setting}
-	for _, o := range slices.Backward(p.overrides) {
+	for _, o := range slices.Backward(p.ownOverrides()) {
 		if o.name == property {
 			return p.replaceWord(route, o.word, o.prefix+setting)
 		}
 	}
 	last := p.call.Words[len(p.call.Words)-1]
-	if p.ConfigurationFile == "" || last.Text == p.start.Override {
+	if p.ConfigurationFile == "" && !p.forwards() || last.Text == p.start.Override {
 		return noRoute(verdict.ListenNoRoute, "the command line has no config file, or ends in an option without a value; fix it and add %s %s",
 			p.start.Override, setting)
 	}

@@ -37,10 +37,10 @@ func (r Route) substitute(value, text func(string) string) Route {
 // reference, the caller may use the variable's source directly instead.
 func (p *Process) RouteFrom(property, variable string) Route {
 	route := p.Route(property, placeholder)
-	if flag := p.Distribution.Flag; route.Kind == RouteNone && flag != nil && p.Owner == nil && p.Reading == Hidden {
+	if flag := p.Distribution.Flag; flag != nil && p.Owner == nil && p.Reading == Hidden && (route.Kind == RouteNone || p.forwards() && !p.overridden(property)) {
 		if set, ok := p.environment.Get(flag.Variable); !ok && p.environment.Bringer(flag.Variable) == nil {
 			return Route{Kind: RouteEnv, Env: flag.Variable, Value: flag.Override + "=" + property + "=" + Reference(variable)}
-		} else if ok {
+		} else if ok && route.Kind == RouteNone {
 			route.Near = set.Place
 			route.Instead = fmt.Sprintf("the config is mounted, and %s already holds the one option that it can take; add %s=%s to the config", flag.Variable, property, placeholder)
 		}

@@ -31,9 +31,12 @@ configures:
   - /opt/bitnami/scripts/kafka/setup.sh
   - /entrypoint.sh
 starts:
+  # run.sh passes its arguments on to Kafka. Sluice adds some only if the config is mounted.
   - program: /opt/bitnami/scripts/kafka/run.sh
     anywhere: true
+    override: --override
   - program: /run.sh
+    override: --override
   # The script that charts up to 23 mount. It ends by running /entrypoint.sh /run.sh.
   - program: /scripts/setup.sh
     readsEnvironment: true

@@ -104,14 +104,18 @@ identity:
       && container.image.matches('(^|/)apache/kafka-native([:@].*)?$') || has(container.image)
       && container.image.matches('(^|/)[^/]*kafka[^/]*([:@].*)?$') && container.?volumeMounts.orValue([]).exists(mount,
       mount.mountPath.startsWith('/mnt/shared/config')) || has(container.image) &&
-      container.image.matches('(^|/)cp-kafka([:@].*)?$') || has(container.image) &&
-      container.image.matches('(^|/)cp-server([:@].*)?$') || has(container.image)
-      && container.image.matches('(^|/)cp-enterprise-kafka([:@].*)?$')) && (!has(container.command)
-      && !has(container.args) || container.?env.orValue([]).exists(variable, variable.name
-      in ['KAFKA_LISTENERS', 'KAFKA_ADVERTISED_LISTENERS', 'KAFKA_PROCESS_ROLES']))
+      container.image.matches('(^|/)bitnami[^/]*/kafka([:@].*)?$') || has(container.image)
+      && container.image.matches('(^|/)bitnami-kafka([:@].*)?$') || has(container.image)
+      && container.image.matches('(^|/)[^/]*kafka[^/]*([:@].*)?$') && container.?volumeMounts.orValue([]).exists(mount,
+      mount.mountPath.startsWith('/bitnami/kafka') || mount.mountPath.startsWith('/opt/bitnami/kafka'))
+      || has(container.image) && container.image.matches('(^|/)cp-kafka([:@].*)?$')
+      || has(container.image) && container.image.matches('(^|/)cp-server([:@].*)?$')
+      || has(container.image) && container.image.matches('(^|/)cp-enterprise-kafka([:@].*)?$'))
+      && (!has(container.command) && !has(container.args) || container.?env.orValue([]).exists(variable,
+      variable.name in ['KAFKA_LISTENERS', 'KAFKA_ADVERTISED_LISTENERS', 'KAFKA_PROCESS_ROLES']))
       || (container.?command.orValue([]) + container.?args.orValue([])).exists(word,
-      word.contains("/etc/kafka/docker/run") || word.contains("kafka-server-start")
-      || word.contains("kafka.Kafka")))
+      word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
+      || word.contains("kafka-server-start") || word.contains("kafka.Kafka")))
     name: starts
   - expression: variables.pod[?'sluice.dev/plug-in-needed'].orValue('') == 'true'
       && object.metadata.?labels.orValue({})[?'strimzi.io/broker-role'].orValue('')
