@@ -4,15 +4,19 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/meshid/features"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // Partitions holds the facts about the ACLs on partitions in one Role rule or grant.
@@ -185,59 +189,97 @@ func combine(all []answer, certain bool) Support {
 
 // answersIn returns an answer for each object in a namespace that runs or describes brokers.
 func (c *Checker) answersIn(ctx context.Context, namespace string) (all []answer) {
-	c.eachBrokers(ctx, namespace, func(object verdict.Object, b *brokers) { all = append(all, answerOf(object, b)) })
+	for found := range c.brokersIn(ctx, namespace, c.objects) {
+		b := found.resource
+		if b == nil {
+			b = c.ofWorkload(ctx, found.workload, IsRunning(found.workload))
+		}
+		all = append(all, answerOf(found.name, b))
+	}
 	return all
 }
 
-// eachBrokers calls do for each object in a namespace that runs or describes brokers. Pods count
-// alongside their templates, because they may be older.
-func (c *Checker) eachBrokers(ctx context.Context, namespace string, do func(verdict.Object, *brokers)) {
-	described := false
-	for _, kind := range brokerKinds {
-		for _, object := range c.objects(ctx, kind, namespace) {
-			if resource := c.ofResource(object.Root); resource != nil {
-				described = true
-				do(facts.HomeOf(object, namespace).Name, resource)
-				continue
-			}
-			// The first look reads no ConfigMaps, which take one request each.
-			process := brokerOf(c.Recogniser.Recognise(ctx, object.Root, namespace, surroundings.None{}))
-			if process == nil || process.Owner != nil && described {
-				continue
-			}
-			if w := c.Recogniser.Recognise(ctx, object.Root, namespace, c.Around); brokerOf(w) != nil {
-				do(w.Object, c.ofWorkload(ctx, w, IsRunning(w)))
+// brokerObject is an operator's resource, or else a workload that runs a broker.
+type brokerObject struct {
+	name     verdict.Object
+	resource *brokers
+	workload *workload.Workload
+}
+
+// brokersIn yields those of a namespace. Pods count alongside their templates, because they may be older.
+func (c *Checker) brokersIn(ctx context.Context, namespace string, list func(context.Context, surroundings.Kind, string) []surroundings.Object) iter.Seq[brokerObject] {
+	return func(yield func(brokerObject) bool) {
+		described := false
+		for _, kind := range brokerKinds {
+			for _, object := range list(ctx, kind, namespace) {
+				found, ok := c.brokerObject(ctx, object, namespace, described)
+				if described = described || found.resource != nil; ok && !yield(found) {
+					return
+				}
 			}
 		}
 	}
 }
 
+// brokerObject leaves out the pods of an operator if a resource has described them.
+func (c *Checker) brokerObject(ctx context.Context, object surroundings.Object, namespace string, described bool) (found brokerObject, ok bool) {
+	if resource := c.ofResource(object.Root); resource != nil {
+		return brokerObject{name: facts.HomeOf(object, namespace).Name, resource: resource}, true
+	}
+	// The first look reads no ConfigMaps, which take one request each.
+	process := brokerOf(c.Recogniser.Recognise(ctx, object.Root, namespace, surroundings.None{}))
+	if process == nil || process.Owner != nil && described {
+		return found, false
+	}
+	w := c.Recogniser.Recognise(ctx, object.Root, namespace, c.Around)
+	if brokerOf(w) == nil {
+		return found, false
+	}
+	return brokerObject{name: w.Object, workload: w}, true
+}
+
+// authorizer returns the class as it is written, because admission never adds one.
+func (b brokerObject) authorizer() broker.Value {
+	if b.resource != nil {
+		return b.resource.Authorizer
+	}
+	return features.OfProcess(brokerOf(b.workload)).Authorizer
+}
+
 // WithoutAuthorizer returns an object with brokers if all that a Role in a namespace can apply to are
-// known to have no authorizer, and otherwise "".
+// known to have no authorizer, and otherwise "". It runs for every Role, so it lists no live pods.
 func WithoutAuthorizer(ctx context.Context, namespace string) (first string) {
 	c := attached(ctx)
 	if c == nil {
 		return ""
 	}
-	namespaces, open := c.Settings.Roles.Namespaces, true
+	namespaces := c.Settings.Roles.Namespaces
 	if len(namespaces) == 0 || slices.Contains(namespaces, namespace) {
 		namespaces = []string{namespace}
 	}
 	for _, each := range namespaces {
-		found := false
-		c.eachBrokers(ctx, each, func(object verdict.Object, b *brokers) {
-			first, found, open = cmp.Or(first, object.String()), true, open && b.Authorizer.Text == "" && !b.Authorizer.Unknown
-		})
-		if !found || !open {
+		seen := false
+		for found := range c.brokersIn(ctx, each, c.knownObjects) {
+			if class := found.authorizer(); class.Text != "" || class.Unknown {
+				return ""
+			}
+			first, seen = cmp.Or(first, found.name.String()), true
+		}
+		if !seen {
 			return ""
 		}
 	}
 	return first
 }
 
+func (c *Checker) knownObjects(ctx context.Context, kind surroundings.Kind, namespace string) []surroundings.Object {
+	found, _ := c.Around.Objects(ctx, kind, namespace)
+	return found
+}
+
 // objects also finds the pods with mesh identity in a live cluster, where the webhook sees no workloads.
 func (c *Checker) objects(ctx context.Context, kind surroundings.Kind, namespace string) []surroundings.Object {
-	found, _ := c.Around.Objects(ctx, kind, namespace)
+	found := c.knownObjects(ctx, kind, namespace)
 	if kind != podKind || len(found) > 0 {
 		return found
 	}
