@@ -37,15 +37,27 @@ func migrateStrimzi(t *testing.T, namespace string, resource *unstructured.Unstr
 	return resource
 }
 
-// asStrimzi simulates the broker config from KafkaBrokerConfigurationBuilder.java of
-// strimzi/strimzi-kafka-operator.
+// asStrimzi simulates the broker config that Strimzi 1.2 generates. Its config provider for Secrets
+// reads a directory here.
 func asStrimzi(t *testing.T, c *configuration, resource *unstructured.Unstructured) {
 	t.Helper()
+	c.add("config.providers=strimzienv,strimzisecrets")
+	c.add("config.providers.strimzienv.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider")
+	c.add("config.providers.strimzienv.param.allowlist.pattern=.*")
+	c.add("config.providers.strimzisecrets.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider")
+	c.add("sasl.enabled.mechanisms=")
+	present := func(listener string) {
+		c.add("listener.name.%s.ssl.keystore.certificate.chain=${strimzisecrets:/certificates:pair.pem}", listener)
+		c.add("listener.name.%s.ssl.keystore.key=${strimzisecrets:/certificates:pair.pem}", listener)
+		c.add("listener.name.%s.ssl.keystore.type=PEM", listener)
+	}
 	c.listen("controlplane-9090", 9090, "SSL")
 	c.listen("replication-9091", 9091, "SSL")
 	for _, own := range []string{"controlplane-9090", "replication-9091"} {
-		c.present(own)
-		c.demand(own)
+		present(own)
+		c.add("listener.name.%s.ssl.truststore.certificates=${strimzisecrets:/certificates:ca.pem}", own)
+		c.add("listener.name.%s.ssl.truststore.type=PEM", own)
+		c.add("listener.name.%s.ssl.client.auth=required", own)
 	}
 	c.among("controlplane-9090", 9090, "replication-9091")
 	described, _, err := unstructured.NestedSlice(resource.Object, "spec", "kafka", "listeners")
@@ -58,7 +70,7 @@ func asStrimzi(t *testing.T, c *configuration, resource *unstructured.Unstructur
 		protocol, name := "PLAINTEXT", fmt.Sprintf("%s-%d", listener["name"], port)
 		if listener["tls"] == true {
 			protocol = "SSL"
-			c.present(name)
+			present(name)
 		}
 		c.listen(name, port, protocol)
 		given, _, _ := unstructured.NestedStringMap(listener, "authentication", "listenerConfig")

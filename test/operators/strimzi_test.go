@@ -62,9 +62,9 @@ func TestStrimziSeesNoReasonToRestartWhatSluiceChanges(t *testing.T) {
 	}
 }
 
-// A broker gets the plugin, the Secret and labels that the operator ignores. Its broker config must
-// stay unchanged, because Strimzi compares it with the running broker's
-// (KafkaConfigurationDiff.java).
+// The fixture has the fields of a pod of Strimzi 1.2. A broker gets the plugin, the Secret and labels
+// that the operator ignores. Its broker config must stay unchanged, because Strimzi compares it with the
+// running broker's (KafkaConfigurationDiff.java).
 func TestStrimziSeesNoReasonToRestartBrokersWithTheIdentity(t *testing.T) {
 	desired := podsOf(t, "identity-strimzi")[0]
 	desired.Spec.InitContainers = nil // istio-proxy
@@ -77,6 +77,9 @@ func TestStrimziSeesNoReasonToRestartBrokersWithTheIdentity(t *testing.T) {
 			t.Errorf("native=%v: the broker does not use mesh identity: %v", native, current.Annotations)
 		}
 		was, is := kafka(desired), kafka(current)
+		if !slices.Equal(is.ReadinessProbe.Exec.Command, was.ReadinessProbe.Exec.Command) || !slices.Equal(is.LivenessProbe.Exec.Command, was.LivenessProbe.Exec.Command) {
+			t.Errorf("native=%v: a probe has changed: %+v", native, is)
+		}
 		if !slices.Equal(is.Command, was.Command) || !slices.Equal(is.Args, was.Args) || !slices.Equal(is.VolumeMounts[:len(was.VolumeMounts)], was.VolumeMounts) {
 			t.Errorf("native=%v: what starts the broker, or what it reads, has changed: %+v", native, is)
 		}
