@@ -15,7 +15,7 @@ var guideBlock = regexp.MustCompile("(?ms)^ *```(sh|yaml)\n(.*?)\n *```$")
 // which stands in for the cluster.
 func TestStrimziGuideLeadsToRolesInEightCommands(t *testing.T) {
 	_, guide, _ := strings.Cut(Files(t, `^docs/strimzi\.md$`)["docs/strimzi.md"], "\n## From KafkaUsers to Roles\n")
-	guide, _, _ = strings.Cut(guide, "\n## ")
+	guide, _, _ = strings.Cut(guide, "\n##")
 	blocks := map[string][]string{}
 	for _, block := range guideBlock.FindAllStringSubmatch(guide, -1) {
 		for line := range strings.Lines(block[2]) {
@@ -44,7 +44,8 @@ func TestStrimziGuideLeadsToRolesInEightCommands(t *testing.T) {
 		}
 		return output
 	}
-	offline := strings.NewReplacer("install --wait", "install --dry-run", "acl translate", "acl translate -f kafka.yaml -f users.yaml -f clients.yaml")
+	offline := strings.NewReplacer("install --wait", "install --dry-run", "acl translate", "acl translate -f kafka.yaml -f users.yaml -f clients.yaml",
+		"--live", "-f kafka.yaml -f roles.yaml -f clients.yaml")
 	for _, line := range commands {
 		if strings.HasPrefix(line, "sluice ") {
 			run(offline.Replace(line), 0)
@@ -55,7 +56,6 @@ func TestStrimziGuideLeadsToRolesInEightCommands(t *testing.T) {
 		t.Error(output)
 	}
 	const after = " -f kafka.yaml -f roles.yaml -f clients.yaml --to events-kafka-bootstrap.kafka:9094"
-	run("sluice can-i produce orders --as shop/checkout"+after, 0)
 	run("sluice can-i consume orders --group billing --as kafka/billing"+after, 0)
 	run("sluice can-i produce orders --as kafka/billing"+after, 1)
 	run("sluice can-i read topic orders.private --as kafka/billing"+after, 1)
