@@ -17,11 +17,12 @@ func brokerWith(fields string) string {
   volumes: [{name: config, configMap: {name: config}}], containers: [{name: kafka, ` + fields + `}]}}`
 }
 
-func skipMessages(review *Review) (all string) {
+func skipMessages(review *Review) string {
+	var all strings.Builder
 	for _, skip := range review.Skips {
-		all += skip.Message + "\n"
+		all.WriteString(skip.Message + "\n")
 	}
-	return all
+	return all.String()
 }
 
 func TestBitnamiGetsMeshIdentityOnlyOverAMountedConfig(t *testing.T) {

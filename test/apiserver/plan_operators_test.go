@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -197,12 +198,13 @@ func TestPlanWorksFromKoperatorsAnnotation(t *testing.T) {
 			kafka.Env = []corev1.EnvVar{{Name: "CLASSPATH", Value: "/opt/kafka/libs/extensions/*"}}
 			kafka.VolumeMounts = append(kafka.VolumeMounts, corev1.VolumeMount{Name: "extensions", MountPath: "/opt/kafka/libs/extensions"})
 			pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: "extensions", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
-			pod.Labels = map[string]string{"app": "kafka", "kafka_cr": name, "brokerId": fmt.Sprint(id), "processRoles": role}
+			pod.Labels = map[string]string{"app": "kafka", "kafka_cr": name, "brokerId": strconv.Itoa(id), "processRoles": role}
 			pod.OwnerReferences = []metav1.OwnerReference{{APIVersion: "kafka.banzaicloud.io/v1", Kind: "KafkaCluster", Name: name, UID: "1", Controller: new(true)}}
 			var archive bytes.Buffer
 			writer := zip.NewWriter(&archive)
 			file, _ := writer.Create("original")
-			if _, err := file.Write(asJSON(t, pod)); errors.Join(err, writer.Close()) != nil {
+			_, err := file.Write(asJSON(t, pod))
+			if err = errors.Join(err, writer.Close()); err != nil {
 				t.Fatal(err)
 			}
 			pod.Annotations = map[string]string{"banzaicloud.com/last-applied": base64.StdEncoding.EncodeToString(archive.Bytes())}

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -21,7 +22,7 @@ func zipped(t *testing.T, files ...string) string {
 	var archive bytes.Buffer
 	writer := zip.NewWriter(&archive)
 	for i, content := range files {
-		file, _ := writer.Create(fmt.Sprint(i))
+		file, _ := writer.Create(strconv.Itoa(i))
 		if _, err := file.Write([]byte(content)); err != nil {
 			t.Fatal(err)
 		}
