@@ -15,6 +15,8 @@ package sluice.acl
 #   proves: risk
 #   symptom: |
 #     no service account is a super user: run sluice inject --super-user NAMESPACE/SERVICE-ACCOUNT on the operator's resource
+#   signs:
+#     - 'no service account is a super user: run sluice inject'
 #   cause: |
 #     Sluice adds a super user only on request. The rule applies if the setting roles.namespaces
 #     lists the cluster's namespace, or that namespace has a Role with Kafka rules.

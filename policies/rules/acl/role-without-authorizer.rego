@@ -14,6 +14,8 @@ package sluice.acl
 #   proves: open-access
 #   symptom: |
 #     the broker has no authorizer, so all operations are allowed
+#   signs:
+#     - 'the broker has no authorizer, so all operations are allowed'
 #   cause: |
 #     Authorization is off by default. The rule needs the brokers among the checked or context
 #     files: in the Role's namespace, or in those of the setting roles.namespaces.
