@@ -58,20 +58,7 @@ const maxCredentials = 64
 func (p *pod) credentials(all []facts.Instance) []facts.Instance {
 	found := credentialFinder{pod: p, seen: map[script.Place]bool{}}
 	for _, one := range p.Processes {
-		found.container = one.Container
-		for name, set := range one.Variables() {
-			if set.Node != nil && (set.Text != nil || set.Node.Key != "value") { // literal env entries are handled below
-				found.setting(name, set)
-			}
-		}
-		for _, option := range one.JavaOptions() {
-			found.option(option.Text, option.Place)
-		}
-		for name, set := range one.Lines() {
-			if !isGenerated(one, name) {
-				found.setting(name, set)
-			}
-		}
+		found.process(one)
 	}
 	for _, container := range p.Containers() {
 		if strings.HasPrefix(container.Get("name").Text(), "istio-") {
@@ -92,6 +79,24 @@ func (p *pod) credentials(all []facts.Instance) []facts.Instance {
 		all = append(all, one)
 	}
 	return all
+}
+
+// process searches the variables, JVM options and config of a process.
+func (f *credentialFinder) process(p *workload.Process) {
+	f.container = p.Container
+	for name, set := range p.Variables() {
+		if set.Node != nil && (set.Text != nil || set.Node.Key != "value") { // literal env entries are found with their container
+			f.setting(name, set)
+		}
+	}
+	for _, option := range p.JavaOptions() {
+		f.option(option.Text, option.Place)
+	}
+	for name, set := range p.Lines() {
+		if !isGenerated(p, name) {
+			f.setting(name, set)
+		}
+	}
 }
 
 // koperatorKeystores is where Koperator mounts the keystores whose passwords it writes into the config.

@@ -107,11 +107,11 @@ func TestLoopingNeedsManyRecentPodsOfOneNode(t *testing.T) {
 			nodes.Count(documenttest.Parse(t, fmt.Sprintf(`{eventTime: %q, involvedObject: {namespace: bus, name: %s, uid: u%d}}`,
 				now.Add(-time.Duration(ago)*time.Minute).Format(time.RFC3339), name, ago)), now)
 		}
-		got := ""
+		var looping []string
 		for _, node := range nodes.Looping(now) {
-			got += fmt.Sprint(node.Operator, " ", node.Name, " ", node.Pods())
+			looping = append(looping, fmt.Sprint(node.Operator, " ", node.Name, " ", node.Pods()))
 		}
-		if got != test.want {
+		if got := strings.Join(looping, ", "); got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}
 	}
