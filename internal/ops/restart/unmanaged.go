@@ -39,7 +39,8 @@ func (s *Selection) leave(pods []*member, request *Request, named bool, read ope
 	if !named && !everyPod && len(due) == 0 && (first.roles == 0 || !direct) {
 		return
 	}
-	if request.Refusal != nil {
+	// A refusal withholds a command, and there is none for the Deployment of a server.
+	if serverDeployment := first.set == nil && !direct && first.roles != 0; request.Refusal != nil && !serverDeployment {
 		if err := request.Refusal(first.owner); err != nil {
 			s.Skipped = append(s.Skipped, err.Error())
 			return
