@@ -190,7 +190,8 @@ func (f *fixture) admit(t *testing.T) (all []*admitted) {
 		haveFilters(t, f.settings.Identity.Ports)
 		g := newGate(t, namespace, f.settings)
 		a := &admitted{fixture: f, name: object.GetKind() + "-" + object.GetName(), namespace: &corev1.Namespace{}, state: slices.Concat(
-			f.have(t, surroundings.Service, namespace), f.have(t, surroundings.Sidecar, namespace), f.haveLimits(t, namespace))}
+			f.have(t, surroundings.Service, namespace), f.have(t, surroundings.Sidecar, namespace),
+			f.have(t, surroundings.ConfigMapKind, namespace), f.haveLimits(t, namespace))}
 		if err := plane.client.Get(t.Context(), client.ObjectKey{Name: namespace}, a.namespace); err != nil {
 			t.Fatal(err)
 		}
@@ -238,7 +239,7 @@ func (f *fixture) haveLimits(t *testing.T, namespace string) []*unstructured.Uns
 }
 
 // have creates the fixture's objects of one kind for brokers with mesh identity, which depends on
-// the Services that declare their ports and on their Sidecar resource.
+// the Services that declare their ports, on their Sidecar resource, and on a mounted config file.
 func (f *fixture) have(t *testing.T, kind surroundings.Kind, namespace string) (created []*unstructured.Unstructured) {
 	t.Helper()
 	for _, object := range f.objects {
@@ -251,6 +252,9 @@ func (f *fixture) have(t *testing.T, kind surroundings.Kind, namespace string) (
 		if err := plane.client.Create(t.Context(), object.DeepCopy()); err != nil {
 			t.Fatal(err)
 		}
+	}
+	if kind == surroundings.ConfigMapKind { // the webhook reads them on demand
+		return created
 	}
 	eventually(t, "each "+kind.Name, func(ctx context.Context) error {
 		if seen, _ := plane.state.Objects(ctx, kind, namespace); len(seen) < len(created) {
