@@ -45,7 +45,7 @@ type Report struct {
 	// PodModes counts those pods by data plane mode, and ClientModes the other workloads that connect to them.
 	PodModes    ModeCounts `json:"podModes"`
 	ClientModes ModeCounts `json:"clientModes"`
-	// Resources are the operators' pods and Strimzi's Kafka resources that have findings of their own.
+	// Resources are the operators' pods and resources that have findings of their own.
 	Resources []Resource `json:"resources,omitempty"`
 	// Zones shows how brokers and voters are spread across zones.
 	Zones []ZoneSpread `json:"zones"`

@@ -9,11 +9,9 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"k8s.io/apimachinery/pkg/labels"
-
 	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -39,7 +37,7 @@ type Connection struct {
 	// Principal is the client's Kafka principal.
 	Principal string `json:"principal,omitempty"`
 
-	// rule is the ID of the rule that covers one of Strimzi's internal connections; empty for other
+	// rule is the ID of the rule that covers an operator's internal connection; empty for other
 	// connections.
 	rule string
 }
@@ -90,12 +88,12 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 	r.reportUnoperated(c, network)
 }
 
-// reportUnoperated notes the Strimzi clusters whose operator's connection could not be traced.
+// reportUnoperated notes the clusters whose operator's connection could not be traced.
 func (r *Report) reportUnoperated(c *Cluster, network *pipeline.Network) {
 	for _, resource := range network.Unoperated() {
-		if resource.Kind == surroundings.StrimziKafka.Name && c.covers(resource.Namespace) {
+		if slices.ContainsFunc(operator.Clusters, func(kind surroundings.Kind) bool { return kind.Name == resource.Kind }) && c.covers(resource.Namespace) {
 			r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info,
-				fmt.Sprintf("no running Cluster Operator was found for %s, so it is unknown whether the operator can reach it", resource)})
+				fmt.Sprintf("no running operator was found for %s, so it is unknown whether the operator can reach it", resource)})
 		}
 	}
 }
@@ -105,11 +103,10 @@ func (c *Cluster) isElsewhere(one *pipeline.Connection) bool {
 	return !c.covers(one.From.Object.Namespace) && (one.Server == nil || !c.covers(one.Server.Object.Namespace))
 }
 
-// managesKafka is true for Strimzi's Cluster Operator and the Roles controller. A Kafka cluster depends
-// on their connections, wherever they run.
+// managesKafka is true for an operator and the Roles controller. A Kafka cluster depends on their
+// connections, wherever they run.
 func managesKafka(member *pipeline.Member) bool {
-	own := labels.Set(surroundings.Labels(member.Pod.At("metadata", "labels")))
-	return labels.SelectorFromSet(strimzi.OperatorLabels).Matches(own) || own["app.kubernetes.io/name"] == clientconfig.ControllerApp
+	return operator.ManagerIn(member.In, "") != nil || member.Pod.At("metadata", "labels", "app.kubernetes.io/name").Text() == clientconfig.ControllerApp
 }
 
 func (r *Report) addConnection(c *pipeline.Connection) {

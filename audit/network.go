@@ -94,6 +94,6 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 
 // resourceKinds are the resources that describe clients, servers and users.
 var resourceKinds = []surroundings.Kind{
-	surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.ScaledObject, surroundings.ScaledJob,
+	surroundings.StrimziKafka, surroundings.KoperatorCluster, surroundings.StrimziUser, surroundings.ScaledObject, surroundings.ScaledJob,
 	surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge, strimzi.ConnectorKind, {Group: "dapr.io", Name: "Component"},
 }

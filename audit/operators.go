@@ -1,8 +1,10 @@
 package audit
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -12,9 +14,12 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/koperator"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/settings"
@@ -32,7 +37,7 @@ type Resource struct {
 // operatedKinds are the resources that the rules about operators read.
 var operatedKinds = []surroundings.Kind{
 	surroundings.StrimziKafka, surroundings.StrimziNodePool, surroundings.StrimziConnect, surroundings.StrimziMirrorMaker,
-	surroundings.KoperatorCluster, surroundings.PravegaCluster,
+	surroundings.KoperatorCluster, surroundings.PravegaCluster, operators.ConfluentKafka,
 }
 
 // covers reports whether a namespace is audited.
@@ -40,25 +45,26 @@ func (c *Cluster) covers(namespace string) bool {
 	return len(c.names.Namespaces) == 0 || slices.Contains(c.names.Namespaces, namespace)
 }
 
-// operatorsElsewhere returns the pods of Strimzi's Cluster Operator outside the audited namespaces.
+// operatorsElsewhere returns the operators' pods outside the audited namespaces.
 // If they cannot be listed, the operator is reported as unknown.
 func (c *Cluster) operatorsElsewhere(ctx context.Context) (all []surroundings.Object) {
 	if len(c.names.Namespaces) == 0 {
 		return nil
 	}
-	_ = c.each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), metav1.NamespaceAll, withJSON(func(raw []byte) error {
-		root, err := document.ParseJSON(raw)
-		if err == nil && !isTerminated(root) && !c.covers(workload.Identify(root).Namespace) {
-			all = append(all, surroundings.Object{Root: c.moved.Restart(ctx, root, "")})
-		}
-		return err
-	}), client.MatchingLabels(strimzi.OperatorLabels))
+	for _, selector := range operator.ManagerLabels {
+		_ = c.each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), metav1.NamespaceAll, withJSON(func(raw []byte) error {
+			root, err := document.ParseJSON(raw)
+			if err == nil && !isTerminated(root) && !c.covers(workload.Identify(root).Namespace) {
+				all = append(all, surroundings.Object{Root: c.moved.Restart(ctx, root, "")})
+			}
+			return err
+		}), client.MatchingLabels(selector))
+	}
 	return all
 }
 
-// checkOperators runs the rules on the operators' pods and on Strimzi's Kafka and KafkaMirrorMaker2
-// resources.
-func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Settings, operators []surroundings.Object) error {
+// checkOperators runs the rules on the operators' pods, and on their resources for Kafka and MirrorMaker 2.
+func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Settings, managers []surroundings.Object) error {
 	var resources []surroundings.Object
 	for _, kind := range operatedKinds {
 		found, err := c.ObjectsOf(ctx, kind)
@@ -70,14 +76,18 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 	if slices.ContainsFunc(resources, func(one surroundings.Object) bool { return strimzi.ManagesACLs(one.Root) }) {
 		r.checkUsers(ctx, c)
 	}
-	review := pipeline.New(s, surroundings.With(c.operatorState(ctx, s, resources), slices.Concat(operators, resources)...))
-	for _, object := range slices.Concat(operators, resources) {
+	review := pipeline.New(s, surroundings.With(c.operatorState(ctx, s, resources), slices.Concat(managers, resources)...))
+	for _, object := range slices.Concat(managers, resources) {
 		name, root := workload.Identify(object.Root), object.Root
 		switch surroundings.KindOf(root) {
-		case surroundings.StrimziKafka, surroundings.StrimziMirrorMaker:
+		case surroundings.StrimziKafka, surroundings.StrimziMirrorMaker, surroundings.KoperatorCluster:
 		case surroundings.Kind{Name: "Pod"}:
 			name, root = workload.OwnerOf(root), asInjected(root)
 		default:
+			if operator.Unchecked(root) != "" {
+				r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info,
+					fmt.Sprintf("the pods of %s were checked, but the connections of its operator were not traced", name)})
+			}
 			continue
 		}
 		if slices.ContainsFunc(r.Resources, func(known Resource) bool { return known.Object == name }) {
@@ -145,12 +155,12 @@ func (r *Report) podsReport(resource verdict.Object, rule string) bool {
 	rules := policies.Rules()
 	at := slices.IndexFunc(rules, func(known policies.Rule) bool { return known.ID == rule })
 	if at >= 0 && !slices.ContainsFunc(rules[at].Subjects, func(subject facts.Subject) bool {
-		return subject == facts.Operator || subject == facts.Mirror || strings.HasPrefix(string(subject), "strimzi-")
+		return subject == facts.Operator || subject == facts.Mirror || strings.HasPrefix(string(subject), "strimzi-") || strings.HasPrefix(string(subject), "koperator-")
 	}) {
 		return true
 	}
 	return slices.ContainsFunc(r.Pods, func(pod Pod) bool {
-		return pod.Object.Namespace == resource.Namespace && pod.labels[strimzi.ClusterLabel] == resource.Name &&
+		return pod.Object.Namespace == resource.Namespace && cmp.Or(pod.labels[strimzi.ClusterLabel], pod.labels[koperator.ClusterLabel]) == resource.Name &&
 			slices.ContainsFunc(pod.Findings, func(finding verdict.Finding) bool { return finding.Rule == rule })
 	})
 }

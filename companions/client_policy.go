@@ -73,6 +73,8 @@ func (s *generator) clientPorts() (ports []pods.Port, exempt []openPort) {
 			exempt = append(exempt, openPort{port.Number, "it is unknown whether the pods listen on it"})
 		case slices.Contains(s.withheld, port.Number):
 			exempt = append(exempt, openPort{port.Number, withheldForOperators})
+		case slices.Contains(s.scraped, port.Number):
+			exempt = append(exempt, openPort{port.Number, "it serves metrics, whose readers are unknown"})
 		default:
 			ports = append(ports, port)
 		}
@@ -81,7 +83,7 @@ func (s *generator) clientPorts() (ports []pods.Port, exempt []openPort) {
 }
 
 // withheldForOperators is why the ports in generator.withheld are left open.
-const withheldForOperators = "Strimzi's operators may connect to it without Istio mTLS"
+const withheldForOperators = "the operator may connect to it without Istio mTLS"
 
 // clientPolicy writes the policy with the rules for the restricted ports.
 func (s *generator) clientPolicy(ctx context.Context, name string, rules []authorizationRule, restricted []pods.Port, open []openPort) {
@@ -202,7 +204,7 @@ func administratorsOf(inputs Inputs, namespace string) []string {
 // allowedPrincipals returns the sorted principals that need a port. If they are unknown, it records
 // an omission and ok is false.
 func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own string, by callers) (accounts []string, ok bool) {
-	clients, unguarded := by.clients(port.Number), slices.Contains(s.unguarded, port.Number)
+	clients, unguarded := by.clients(port.Number), s.components != nil && slices.Contains(s.unguarded, port.Number)
 	if unguarded {
 		clients = s.onlyComponents(clients, port.Number)
 	}
@@ -240,7 +242,8 @@ func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own 
 			accounts = append(accounts, client.Accounts...)
 		}
 	}
-	if port.Process.Role == catalogue.Broker && !port.Quorum && !unguarded && (!port.Nodes || len(clients) > len(by.nodes)) {
+	// Under an operator, the ports of the nodes have no mesh identity for an administrator to use.
+	if port.Process.Role == catalogue.Broker && !port.Quorum && (!port.Nodes || s.operator == "" && len(clients) > len(by.nodes)) {
 		accounts = append(accounts, s.administrators...)
 	}
 	for i := range accounts {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -84,6 +85,10 @@ type generator struct {
 	remotePorts []int
 	// administrators are the service accounts that may reach the brokers' client ports.
 	administrators []string
+	// operator names the operator that creates the pods, or is empty. scraped are the ports on which it
+	// makes them serve metrics.
+	operator string
+	scraped  []int
 	// withheld are ports that get neither STRICT nor an AuthorizationPolicy, because an operator needs them.
 	withheld []int
 	// unguarded are ports on which only the mesh keeps a client from being a super user, and
@@ -205,6 +210,8 @@ func (s *generator) applicable() bool {
 		s.omit(verdict.CompanionNoServer, root, "skipped: the pods do not run brokers, controllers or ZooKeeper")
 	case operated && strimzi.ClusterOf(w.Pod) != "":
 		s.omit(verdict.CompanionOperator, root, "skipped: Strimzi creates these pods; pass the Kafka resource %s and its KafkaNodePools instead", strimzi.ClusterOf(w.Pod))
+	case operated && operator.ClusterOf(w.Pod) != "":
+		s.omit(verdict.CompanionOperator, root, "skipped: Koperator creates these pods; pass the KafkaCluster %s instead", operator.ClusterOf(w.Pod))
 	case operated:
 		s.omit(verdict.CompanionOperator, root, "skipped: an operator manages these pods and their companion objects")
 	case workload.ControllerOf(root) != nil:

@@ -13,10 +13,10 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// OfResource returns the companions of an operator's resource: the mesh policies of a Strimzi
+// OfResource returns the companions of an operator's resource: the mesh policies of a Kafka
 // cluster, and the routes for external clients if they are requested.
 func OfResource(ctx context.Context, resource *operators.Resource, object verdict.Object, inputs Inputs) Companions {
-	policies, routes := ofStrimzi(ctx, resource, object, inputs), routesOf(ctx, resource, object, inputs)
+	policies, routes := policiesOf(ctx, resource, object, inputs), routesOf(ctx, resource, object, inputs)
 	return Companions{append(policies.Missing, routes.Missing...), append(policies.Left, routes.Left...), policies.Withheld}
 }
 
@@ -83,7 +83,7 @@ func (s *generator) routeOperated(ctx context.Context, listener *operators.Exter
 		s.omit(verdict.CompanionOperator, listener.Node, "the routes assume the node IDs that Strimzi assigns in a new cluster. For a running cluster, pass its KafkaNodePools from kubectl get -o yaml with --context-file")
 	}
 	port := strconv.Itoa(s.outside.port())
-	if surroundings.KindOf(s.workload.Root) != surroundings.StrimziKafka && !s.hasPolicy(ctx, []string{port}) { // ofStrimzi covers its ports
+	if surroundings.KindOf(s.workload.Root) != surroundings.StrimziKafka && !s.hasPolicy(ctx, []string{port}) { // policiesOf covers its ports
 		s.omit(verdict.CompanionOperator, listener.Node, "AuthorizationPolicy skipped for port %s: cannot determine whether the gateway reaches an operator's pods over Istio mTLS. The listener itself authenticates clients", port)
 	}
 }

@@ -73,7 +73,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 		why += ". It also rejects sidecars that connect through a headless Service, so apply it only once the pods and their clients are all in ambient mode"
 	}
 	if withheld {
-		why += ". Strimzi's operators may connect without mTLS" + onPort(s.withheld) + ", where Strimzi checks their certificates"
+		why += ". " + s.operator + " may connect without mTLS" + onPort(s.withheld) + ", where Kafka's listeners authenticate it"
 	}
 	if slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool { return port.Outside != "" && exceptions[port.Number].Mode != "" }) {
 		why += ". The exceptions are for clients outside the cluster, which use the server's own TLS"
@@ -109,7 +109,7 @@ func (s *generator) wouldOpen(exceptions map[int]mtls) bool {
 	open := slices.DeleteFunc(slices.Clone(s.unguarded), func(port int) bool { return exceptions[port].Mode == "" })
 	if len(open) > 0 {
 		s.omit(verdict.CompanionWithheld, s.workload.Root,
-			"PeerAuthentication skipped: it would have to accept plaintext%s, where Strimzi may treat every client as a super user; nothing protects these ports until all their clients use Istio mTLS", onPort(open))
+			"PeerAuthentication skipped: it would have to accept plaintext%s, where every client may be a super user; nothing protects these ports until all their clients use Istio mTLS", onPort(open))
 	}
 	return len(open) > 0
 }

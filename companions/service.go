@@ -131,7 +131,7 @@ func (s *generator) servicePorts() []servicePort {
 // not regenerated.
 func (s *generator) protocols(svc *pods.SelectingService) {
 	for _, port := range svc.Ports {
-		if port.Kind == "tcp" || port.Kind == "tls" {
+		if port.Kind == "tcp" || port.Kind == "tls" || slices.Contains(s.scraped, port.Number) {
 			continue
 		}
 		label := "has no name, so Istio has to detect its protocol"

@@ -192,7 +192,7 @@ probe:
   shows: "\"false\", and the pod is READY although nothing is listening"
 no-strict:
   title: Clients are allowed to connect without mTLS
-  rules: [mesh/mtls-not-strict, mesh/strimzi-objects-missing]
+  rules: [mesh/mtls-not-strict, mesh/strimzi-objects-missing, mesh/koperator-objects-missing]
   look: kubectl get peerauthentications -A
   shows: PERMISSIVE, DISABLE or nothing
 job:

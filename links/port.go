@@ -111,6 +111,7 @@ func (c *Connection) mapPort(to *destination) outcome {
 			fix:     "set targetPort to the listener's port number",
 		}
 	}
+	c.skipControllers(to)
 	for _, b := range to.pods {
 		to.numbers = append(to.numbers, workload.TargetPort(b.Pod, to.servicePort))
 	}
@@ -118,6 +119,21 @@ func (c *Connection) mapPort(to *destination) outcome {
 		ok.Message += fmt.Sprintf(" maps to target port %d", to.numbers[0])
 	}
 	return ok
+}
+
+// skipControllers removes the controllers that an operator's bootstrap Service selects along with the
+// brokers, as Koperator's does. Its users cannot change that, and a refused bootstrap is retried.
+func (c *Connection) skipControllers(to *destination) {
+	listens := func(b *backend) bool { return b.on(workload.TargetPort(b.Pod, to.servicePort)) != nil }
+	at := slices.IndexFunc(to.pods, func(b *backend) bool { return b.Broker && listens(b) })
+	if at < 0 || c.broker != nil {
+		return
+	}
+	kept := filter(to.pods, func(b *backend) bool { return b.Broker || listens(b) || b.Object != to.pods[at].Object })
+	if len(kept) < len(to.pods) {
+		to.pods = kept
+		c.assume(fmt.Sprintf("the client retries when Service %s sends it to a controller, which does not listen on port %d", to.Service.Name, to.Port))
+	}
 }
 
 func describePort(port *document.Node) string {

@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/koperator"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
@@ -24,33 +25,24 @@ type koperatorIdentity struct {
 	trustDomain string
 }
 
-// koperatorInternalFields mark a listener as used by the nodes, Cruise Control or the operator
-// itself.
-var koperatorInternalFields = []string{"usedForInnerBrokerCommunication", "usedForControllerCommunication", "usedForKafkaAdminCommunication"}
-
 func (k koperatorIdentity) listeners() (all []resourceListener) {
 	config, fixed := k.root.At("spec", "listenersConfig"), k.immutableProtocols()
-	for _, side := range []string{"internalListeners", "externalListeners"} {
-		for _, node := range config.Get(side).Items() {
-			port, ok := node.Get("containerPort").Int()
-			if !ok || slices.ContainsFunc(koperatorInternalFields, func(field string) bool { return node.Get(field).IsTrue() }) {
-				continue
-			}
-			listener := resourceListener{node: node, name: node.Get("name").Text(), port: int(port), plain: node.Get("type").Text() == "plaintext", immutable: fixed}
-			engine, _, _ := k.setting(workload.ListenerProperty(listener.name, identity.EngineFactoryProperty))
-			listener.usesIdentity = engine == broker.MeshEngineFactory && node.Get("type").Text() == "ssl"
-			switch {
-			case side == "externalListeners":
-				listener.ineligible = &blocker{verdict.PrincipalOutside, script.At(node), "clients outside the mesh have no mesh identity"}
-			case config.Get("sslSecrets") == nil && node.At("serverSSLCertSecret", "name").Text() == "":
-				listener.ineligible = &blocker{verdict.PrincipalNoRoute, script.At(node),
-					"Koperator does not start a broker with an ssl listener that has no certificate, even though mesh identity does not use it; " +
-						"add sslSecrets: {tlsSecretName: " + k.root.At("metadata", "name").Text() + "-ca, create: true} to spec.listenersConfig"}
-			default:
-				listener.ineligible = k.perBrokerSuperUsers()
-			}
-			all = append(all, listener)
+	for _, l := range slices.DeleteFunc(koperator.Listeners(k.root), koperator.Listener.Internal) {
+		node := l.Node
+		listener := resourceListener{node: node, name: l.Name, port: l.Port, plain: node.Get("type").Text() == "plaintext", immutable: fixed}
+		engine, _, _ := k.setting(workload.ListenerProperty(listener.name, identity.EngineFactoryProperty))
+		listener.usesIdentity = engine == broker.MeshEngineFactory && node.Get("type").Text() == "ssl"
+		switch {
+		case l.External:
+			listener.ineligible = &blocker{verdict.PrincipalOutside, script.At(node), "clients outside the mesh have no mesh identity"}
+		case config.Get("sslSecrets") == nil && node.At("serverSSLCertSecret", "name").Text() == "":
+			listener.ineligible = &blocker{verdict.PrincipalNoRoute, script.At(node),
+				"Koperator does not start a broker with an ssl listener that has no certificate, even though mesh identity does not use it; " +
+					"add sslSecrets: {tlsSecretName: " + k.root.At("metadata", "name").Text() + "-ca, create: true} to spec.listenersConfig"}
+		default:
+			listener.ineligible = k.perBrokerSuperUsers()
 		}
+		all = append(all, listener)
 	}
 	return all
 }
@@ -149,9 +141,11 @@ func (k koperatorIdentity) superUsers(review *Review) {
 	}
 }
 
-func (k koperatorIdentity) allListeners() []*document.Node {
-	config := k.root.At("spec", "listenersConfig")
-	return slices.Concat(config.Get("internalListeners").Items(), config.Get("externalListeners").Items())
+func (k koperatorIdentity) allListeners() (all []*document.Node) {
+	for _, l := range koperator.Listeners(k.root) {
+		all = append(all, l.Node)
+	}
+	return all
 }
 
 // openListeners includes mesh identity listeners, which admit ANONYMOUS on the brokers that still

@@ -14,7 +14,7 @@ import (
 const koperatorCluster = "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaCluster, metadata: {name: k, namespace: n}, spec: {" +
 	"SPEC, listenersConfig: {sslSecrets: {create: true}, internalListeners: [{name: mesh, type: plaintext, containerPort: 9092MORE}]}}}"
 
-func koperator(spec, more string) string {
+func kafkaCluster(spec, more string) string {
 	return strings.NewReplacer("SPEC", spec, "MORE", more).Replace(koperatorCluster)
 }
 
@@ -49,7 +49,7 @@ func TestKoperatorIdentityBlockers(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			_, changes, skips := mutateResource(t, koperator(test.spec, test.more), resourceSettings())
+			_, changes, skips := mutateResource(t, kafkaCluster(test.spec, test.more), resourceSettings())
 			reported := reasons(changes)
 			taken := slices.Contains(reported, verdict.PrincipalListener)
 			for i := range skips {
@@ -71,7 +71,7 @@ func TestKoperatorIdentityIsIdempotentOnMalformedInput(t *testing.T) {
 			`readOnlyConfig: "authorizer.class.name=a\nsuper.users=User:ANONYMOUS"`, `readOnlyConfig: "listener.name.mesh.ssl.engine.factory.class=dev.sluice.kafka.MeshIdentitySslEngineFactory\\"`,
 		} {
 			for _, more := range []string{"", "}, x, {type: ssl, name: mesh, containerPort: 9092", "}, {type: [], name: {}, containerPort: a"} {
-				root, _, _ := mutateResource(t, koperator(group+spec, more), resourceSettings())
+				root, _, _ := mutateResource(t, kafkaCluster(group+spec, more), resourceSettings())
 				if _, changes, _ := mutateResource(t, string(root.AppendJSON(nil)), resourceSettings()); len(changes) != 0 {
 					t.Errorf("%s %s%s: a second run changes %v", phase, spec, more, changes)
 				}
@@ -84,7 +84,7 @@ func TestKoperatorIdentityInShadowMode(t *testing.T) {
 	t.Parallel()
 	s := resourceSettings()
 	s.Mode, s.Mutators = settings.Shadow, map[string]settings.Mode{"principal-builder": settings.Shadow}
-	root, changes, _ := mutateResource(t, koperator("readOnlyConfig: a=b, brokers: [{id: 0}]", ""), s)
+	root, changes, _ := mutateResource(t, kafkaCluster("readOnlyConfig: a=b, brokers: [{id: 0}]", ""), s)
 	if !slices.Contains(reasons(changes), verdict.PrincipalListener) || root.At("spec", "readOnlyConfig").Text() != "a=b" {
 		t.Errorf("changed %v to %s", changes, root.AppendJSON(nil))
 	}
@@ -96,7 +96,7 @@ func TestKoperatorGetsNoPropertyForASkippedFeature(t *testing.T) {
 	s.Identity.PartitionACLs = true
 	const spec = "kRaft: true, readOnlyConfig: authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer, brokers: [{id: 0, brokerConfig: {processRoles: [broker, controller]}}]"
 	for image, want := range map[string]bool{"": false, ", clusterImage: 'kafka:2.13-3.4.1'": false, ", clusterImage: 'kafka:2.13-3.9.2'": true} {
-		root, _, skips := mutateResource(t, koperator(spec+image, ""), s)
+		root, _, skips := mutateResource(t, kafkaCluster(spec+image, ""), s)
 		skipped := slices.ContainsFunc(skips, func(skip Skip) bool { return skip.Reason == verdict.PrincipalPartitionACLsSkipped })
 		if config := root.At("spec", "readOnlyConfig").Text(); strings.Contains(config, "sluice.partition.acls") != want || skipped == want {
 			t.Errorf("%q: skipped: %t, and the config is\n%s", image, skipped, config)

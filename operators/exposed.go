@@ -106,7 +106,7 @@ func (e *ExternalListener) Brokers(ctx context.Context, namespace string, state 
 	listener := strimzi.Listener{Node: e.Node, Name: e.Name, Port: e.Port}
 	for _, g := range m.Brokers() {
 		for _, id := range g.IDs {
-			all = append(all, Broker{listener.AdvertisedHost(g, id), g.PodName(id), listener.BrokerService(g, id)})
+			all = append(all, Broker{listener.AdvertisedHost(g, id), strimzi.PodName(g, id), listener.BrokerService(g, id)})
 		}
 	}
 	return all, listener.Bootstrap(name), m.Settled

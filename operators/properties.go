@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -22,14 +22,14 @@ func (d *describer) configuration() map[string]workload.Setting {
 	all := map[string]workload.Setting{}
 	if authorization := d.part.Node.At(d.authorization...); len(d.authorization) > 0 {
 		if kind := authorization.Get("type"); kind.Text() != "" {
-			all[identity.AuthorizerProperty] = operator.Setting(kind, kind.Text())
+			all[identity.AuthorizerProperty] = operated.Setting(kind, kind.Text())
 		}
 		if users := authorization.Get("superUsers"); d.superUsers && len(users.Items()) > 0 {
 			var names []string
 			for _, user := range users.Items() {
 				names = append(names, user.Text())
 			}
-			all[broker.SuperUsersProperty] = operator.Setting(users, strings.Join(names, ";"))
+			all[broker.SuperUsersProperty] = operated.Setting(users, strings.Join(names, ";"))
 		}
 	}
 	for _, path := range d.common {
@@ -44,7 +44,7 @@ func (d *describer) configuration() map[string]workload.Setting {
 // Properties parses a resource field that sets properties, as a mapping, a list of lines or a
 // string.
 func Properties(node *document.Node) map[string]workload.Setting {
-	return operator.Properties(node)
+	return operated.Properties(node)
 }
 
 // maxVoters limits the size of the quorums that are examined. No working quorum is that large.
@@ -83,5 +83,5 @@ func (d *describer) addVoters(settings map[string]workload.Setting, voters int64
 	for i := range voters {
 		all = append(all, fmt.Sprintf(entry, i, d.container))
 	}
-	settings[property] = operator.Setting(d.part.Node.At(d.replicas...), strings.Join(all, separator))
+	settings[property] = operated.Setting(d.part.Node.At(d.replicas...), strings.Join(all, separator))
 }

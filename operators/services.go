@@ -2,8 +2,10 @@ package operators
 
 import (
 	"context"
+	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -31,8 +33,8 @@ func Makes(root *document.Node, namespace string) *GeneratedPods {
 
 // Selector returns the labels with which Strimzi selects the broker pods of a Kafka resource.
 func Selector(name string) *document.Node {
-	m := strimzi.Model{Object: verdict.Object{Kind: surroundings.StrimziKafka.Name, Name: name}}
-	return m.Selector(strimzi.Node)
+	m := strimzi.Model{Layout: operated.Layout{Object: verdict.Object{Kind: surroundings.StrimziKafka.Name, Name: name}}}
+	return m.Selector(operated.Node)
 }
 
 // KoperatorCluster is Koperator's cluster resource kind.
@@ -46,8 +48,25 @@ func Brokers(root *document.Node, namespace string) []*GeneratedPods {
 
 // BrokersIn is like Brokers, with one entry for each Strimzi node pool in the cluster state.
 func BrokersIn(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) (all []*GeneratedPods) {
-	for _, pods := range operator.Brokers(ctx, root, namespace, state) {
-		all = append(all, (*GeneratedPods)(pods))
+	m := operator.Describe(ctx, surroundings.Object{Root: root}, namespace, state)
+	if m == nil {
+		return nil
+	}
+	var listeners []*document.Node
+	for _, port := range operated.AllPorts(m, operated.Node) {
+		if port.Declared != nil {
+			listeners = append(listeners, port.Declared)
+		}
+	}
+	if listeners == nil {
+		return nil
+	}
+	services := slices.Concat(m.Services(), m.BrokerServices())
+	for _, g := range m.Common().Brokers() {
+		selecting := slices.DeleteFunc(slices.Clone(services), func(service surroundings.Object) bool {
+			return !surroundings.Serves(service, g.Pod.At("metadata", "labels"))
+		})
+		all = append(all, &GeneratedPods{Services: selecting, Pod: surroundings.Object{Root: g.Pod}, Listeners: listeners})
 	}
 	return all
 }

@@ -47,7 +47,7 @@ func (n *Network) Endings(ctx context.Context) BlockedConnections {
 			n.addBlocked(ctx, all, member)
 		}
 	}
-	n.addBlockedStrimzi(ctx, all)
+	n.addBlockedOperated(ctx, all)
 	n.addBlockedControllers(ctx, all)
 	n.addBlockedByMove(ctx, all)
 	n.addObstacles(ctx, all)
@@ -116,7 +116,7 @@ type blockedKey struct {
 	at   *document.Node
 	kind objects.ClientKind
 	// missing is the YAML of the objects that fix it, which differs by server. fix and server
-	// distinguish Strimzi's internal connections.
+	// distinguish operators' internal connections.
 	missing, fix string
 	server       verdict.Object
 }

@@ -9,8 +9,9 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
-	"github.com/sluice-dev/sluice/internal/network/strimzinet"
+	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
@@ -98,7 +99,7 @@ func (a companionInputs) AcrossNetworks() bool { return a.files.AcrossNetworks }
 func (p *Pipeline) Client(ctx context.Context, request Request) *Client {
 	object := surroundings.Object{Root: request.Root, Document: request.Document}
 	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil && len(m.Nodes()) == 0 && len(m.Groups) > 0 {
-		return strimzinet.Client(ctx, m, strimzinet.End(ctx, m, m.Groups[0], p.surroundings), p.surroundings)
+		return operatornet.Client(ctx, object, operatornet.End(ctx, m, m.Groups[0], p.surroundings), p.surroundings)
 	}
 	end := links.NewEnd(ctx, object, request.Namespace, p.surroundings)
 	if end == nil {
@@ -125,7 +126,7 @@ func (p *Pipeline) resourceCompanions(ctx context.Context, request Request, file
 	}
 	object.Namespace = cmp.Or(object.Namespace, request.Namespace)
 	state := p.surroundings
-	if m := strimzi.Describe(ctx, surroundings.Object{Root: request.Root}, request.Namespace, state); m != nil {
+	if m := operator.Describe(ctx, surroundings.Object{Root: request.Root}, request.Namespace, state); m != nil {
 		state = surroundings.With(state, missingServices(ctx, m, state)...)
 	}
 	result := locateCompanions(object, companions.OfResource(ctx, resource, object, companionInputs{state, files, p}), request.Document)

@@ -18,7 +18,7 @@ type Connection struct {
 	*links.Connection
 	// Principal is the client's Kafka principal, or empty if it is unknown.
 	Principal string
-	// Rule is the rule that reports a failure of one of Strimzi's internal connections; empty for
+	// Rule is the rule that reports a failure of an operator's internal connection; empty for
 	// other connections.
 	Rule string
 }
@@ -45,13 +45,13 @@ func (n *Network) Connect(ctx context.Context, from *Member, host string, port i
 
 // isApplication reports whether the member is a client that is not part of a Kafka cluster.
 func (m *Member) isApplication() bool {
-	return m.client != nil && m.kind == objects.OtherClient && len(m.strimziLinks()) == 0 &&
+	return m.client != nil && m.kind == objects.OtherClient && len(m.operatedLinks()) == 0 &&
 		!slices.ContainsFunc(m.client.Processes, func(p *workload.Process) bool { return p.Role.Serves() })
 }
 
 func (n *Network) follow(ctx context.Context, tracer *links.Tracer, from *Member, to Address) *links.Connection {
 	var usage links.Usage
-	if from.client != nil && !slices.ContainsFunc(from.strimziLinks(), func(link strimziLink) bool { return link.Address == to }) {
+	if from.client != nil && !slices.ContainsFunc(from.operatedLinks(), func(link operatedLink) bool { return link.Address == to }) {
 		usage = from.client.UsageOf(to)
 	}
 	c := tracer.Trace(ctx, from.End, to, usage)
@@ -60,7 +60,7 @@ func (n *Network) follow(ctx context.Context, tracer *links.Tracer, from *Member
 		usage.Protocol = c.Protocol
 		c = tracer.Trace(ctx, from.End, to, usage)
 	}
-	n.applyStrimzi(ctx, from, c)
+	n.applyOperated(ctx, from, c)
 	return c
 }
 
@@ -89,7 +89,8 @@ func (n *Network) ConnectAll(ctx context.Context, from []*Member, host string, p
 // authenticate sets the principal of a client that reaches the listener, or fails the connection if
 // the broker rejects it.
 func (n *Network) authenticate(ctx context.Context, from *Member, c *Connection) error {
-	if c.Server == nil || from.client == nil || c.Answer == mesh.No || len(c.Server.Ports) == 0 || c.Waypoint != "" {
+	// An operator gives itself and its components their credentials.
+	if c.Server == nil || from.client == nil || c.Answer == mesh.No || len(c.Server.Ports) == 0 || c.Waypoint != "" || c.Rule != "" {
 		return nil
 	}
 	listeners, known := n.listeners[c.Server]
@@ -115,7 +116,7 @@ func (n *Network) authenticate(ctx context.Context, from *Member, c *Connection)
 }
 
 // Connections traces a member's connections to the Services and bootstrap addresses in its
-// configuration, and those that it makes for Strimzi resources. A bootstrap setting that cannot be
+// configuration, and those that it makes for operators' resources. A bootstrap setting that cannot be
 // read gives an unknown connection.
 func (n *Network) Connections(ctx context.Context, from *Member) (all []*Connection, err error) {
 	if err := ctx.Err(); err != nil {
@@ -144,15 +145,15 @@ func (m *Member) onlyAdvertises(c *links.Connection) bool {
 	return c.Server != nil && c.Server.End == m.End && c.Usage.Protocol == links.OtherProtocol && c.Server.IsForClientsOnly(c.Port)
 }
 
-// targets returns the addresses that a member connects to. Strimzi's internal connections are
+// targets returns the addresses that a member connects to. Operators' internal connections are
 // omitted if both sides are only context.
 func (n *Network) targets(ctx context.Context, from *Member) []Address {
 	if from.absent {
 		return nil
 	}
 	all := n.configuredAddresses(ctx, from, false)
-	for i := range from.strimziLinks() {
-		if d := &from.strimziLinks()[i]; from.underReview || n.reviewed[d.of.Object] {
+	for i := range from.operatedLinks() {
+		if d := &from.operatedLinks()[i]; from.underReview || n.reviewed[d.of.Object] {
 			all = append(all, d.Address)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -34,7 +34,7 @@ type Network struct {
 	listeners               map[*links.Server][]pods.ClientListener
 	// sources maps each server to the object it came from.
 	sources map[*links.Server]Request
-	// nodes holds the servers that are Kafka nodes, apart from those that Strimzi resources describe.
+	// nodes holds the servers that are Kafka nodes, apart from those that operators' resources describe.
 	nodes map[*links.Server]*topology.Node
 	// failedStartups caches startupFailure.
 	failedStartups map[*links.Server]*startupFailure
@@ -44,8 +44,6 @@ type Network struct {
 	reviewedRoutes int
 	// entries lists the ServiceEntries.
 	entries []surroundings.Object
-	// koperated lists Koperator's KafkaClusters.
-	koperated []Request
 	// controllerLinks lists the connections of the members that run the Roles controller, and
 	// hasController is true if there is such a member.
 	controllerLinks []controllerLink
@@ -67,33 +65,33 @@ type Member struct {
 	patched bool
 	// server holds the member's pods as a server, or is nil.
 	server *links.Server
-	// kind is its role in Strimzi's connections.
+	// kind is its role in an operator's connections.
 	kind objects.ClientKind
-	// strimzi is a pointer, so that Member stays comparable. It is nil until a list is added to.
-	strimzi *strimziDetails
+	// operated is a pointer, so that Member stays comparable. It is nil until a list is added to.
+	operated *operatedDetails
 }
 
-// strimziDetails holds what Strimzi resources add to a Member.
-type strimziDetails struct {
+// operatedDetails holds what operators' resources add to a Member.
+type operatedDetails struct {
 	// aliases are the member's other names.
 	aliases []verdict.Object
-	// links are the connections that it makes for Strimzi resources.
-	links []strimziLink
+	// links are the connections that it makes for operators' resources.
+	links []operatedLink
 }
 
-// details returns the member's Strimzi details for modification.
-func (m *Member) details() *strimziDetails {
-	if m.strimzi == nil {
-		m.strimzi = &strimziDetails{}
+// details returns the member's details for modification.
+func (m *Member) details() *operatedDetails {
+	if m.operated == nil {
+		m.operated = &operatedDetails{}
 	}
-	return m.strimzi
+	return m.operated
 }
 
-func (m *Member) strimziLinks() []strimziLink {
-	if m.strimzi == nil {
+func (m *Member) operatedLinks() []operatedLink {
+	if m.operated == nil {
 		return nil
 	}
-	return m.strimzi.links
+	return m.operated.links
 }
 
 // IsServer reports whether the member runs brokers, controllers or ZooKeeper servers.
@@ -105,8 +103,8 @@ func (m *Member) Names() []verdict.Object {
 	if m.scales.Kind != "" { // the list of connections shows KEDA's operator
 		names = append(names, m.Object)
 	}
-	if m.strimzi != nil {
-		names = append(names, m.strimzi.aliases...)
+	if m.operated != nil {
+		names = append(names, m.operated.aliases...)
 	}
 	return names
 }
@@ -188,8 +186,6 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 		n.reviewed[nameIn(object, request.Namespace)] = true
 	}
 	switch surroundings.KindOf(request.Root) {
-	case surroundings.KoperatorCluster:
-		n.koperated = append(n.koperated, request)
 	case surroundings.ServiceEntry:
 		n.entries = append(n.entries, object)
 	case surroundings.VirtualService:
@@ -206,7 +202,7 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 	if surroundings.KindOf(request.Root) == surroundings.StrimziUser {
 		n.users = append(n.users, p.Grants(ctx, request))
 	}
-	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil {
+	if m := operator.Describe(ctx, object, request.Namespace, p.surroundings); m != nil {
 		n.addModel(m, request, underReview)
 		return nil
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
+	"github.com/sluice-dev/sluice/internal/rules/koperatorfacts"
 	"github.com/sluice-dev/sluice/internal/rules/rolefacts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -261,8 +262,9 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	named := result.Object
 	named.Namespace = cmp.Or(named.Namespace, request.Namespace)
 	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
-	kafkaRules := rolefacts.Of(ctx, facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}, p.surroundings, p.settings.Roles.Namespaces)
-	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, unpatched, kafkaRules)
+	home := facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}
+	kafkaRules := rolefacts.Of(ctx, home, p.surroundings, p.settings.Roles.Namespaces)
+	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, unpatched, kafkaRules, koperatorfacts.Of(ctx, home))
 	missing, err := p.missingForResource(ctx, request)
 	if err != nil {
 		return result, err

@@ -46,7 +46,7 @@ func (n *Network) replicationAddress(ctx context.Context, from *Member) (first A
 // interBrokerPort returns the port of the only listener that the member's brokers may replicate over,
 // or 0. Strimzi's internal connections are traced from its resources.
 func (m *Member) interBrokerPort() (number int) {
-	if m.client == nil || m.server == nil || !m.server.Broker || m.strimzi != nil {
+	if m.client == nil || m.server == nil || !m.server.Broker || m.operated != nil {
 		return 0
 	}
 	for i := range m.server.Ports {

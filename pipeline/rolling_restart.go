@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -118,7 +119,7 @@ func (n *Network) blockedDuringRestart(ctx context.Context, member *Member) (all
 		if found != nil {
 			found.Because = "during the rolling restart, while only some pods are in ambient mode, " + found.Because
 			found.Fix = "restart the clients in ambient mode before the servers"
-			if link := member.linkTo(found.Connection); link != nil && link.of.Unguarded() != nil {
+			if link := member.linkTo(found.Connection); link != nil && operated.AnyUnguarded(link.of.model, link.ports) {
 				found.Fix = "keep the sidecars of the nodes: only Istio's policies protect their internal ports"
 			} else if found.Kind == objects.NodeClient {
 				found.Fix = "until all nodes have restarted, make their ports PERMISSIVE, and remove the AuthorizationPolicies that require an identity " +
@@ -167,10 +168,10 @@ func failure(c *links.Connection) *links.Connection {
 // its advertised ones, which stand for those of its peers and may be in no config.
 func (n *Network) peerAddresses(ctx context.Context, member *Member) []Address {
 	all := n.configuredAddresses(ctx, member, true)
-	for _, link := range member.strimziLinks() {
+	for _, link := range member.operatedLinks() {
 		all = append(all, link.Address)
 	}
-	if member.server == nil || len(member.server.Replicas) == 0 || len(member.strimziLinks()) > 0 {
+	if member.server == nil || len(member.server.Replicas) == 0 || len(member.operatedLinks()) > 0 {
 		return all
 	}
 	for i := range member.server.Ports {

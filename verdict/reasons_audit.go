@@ -124,9 +124,9 @@ var auditReasons = []Reason{
 	{
 		Code: AuditOperatorUnknown, Outcome: OutcomeProblem,
 		Title: "An operator or its resources could not be checked",
-		Why: "The audit did not find the Cluster Operator of a Strimzi cluster, or was not allowed to list an operator's resources. " +
+		Why: "The audit did not find the operator of a Strimzi or Koperator cluster, or was not allowed to list an operator's resources. It never traces the connections of Confluent's and Pravega's operators. " +
 			"An operator that the mesh cuts off, or an error in such a resource, would go unnoticed.",
-		Do: "Check that the operator is running, and that STRIMZI_NAMESPACE is a literal value or a field of its pod. Run the audit with permission to list pods and the operator's resources in all namespaces.",
+		Do: "Check that the operator is running, and that Strimzi's STRIMZI_NAMESPACE is a literal value or a field of its pod. Run the audit with permission to list pods and the operator's resources in all namespaces.",
 	},
 	{
 		Code: AuditPluginOutdated, Outcome: OutcomeProblem,

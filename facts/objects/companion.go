@@ -9,10 +9,12 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// missingCompanionTable holds the facts about an Istio object that a Strimzi cluster lacks.
+const koperatorCompanion facts.Subject = "koperator-companion"
+
+// missingCompanionTable holds the facts about an Istio object that an operator's cluster lacks.
 var missingCompanionTable = []facts.Row{
-	facts.Text("subject", []string{string(facts.StrimziCompanion)},
-		"the subject name (constant)",
+	facts.Text("subject", []string{string(facts.StrimziCompanion), string(koperatorCompanion)},
+		"the subject name",
 		(*missingCompanion).subject, (*missingCompanion).name),
 	facts.Text("companion_kind", []string{surroundings.PeerAuthentication.Name, surroundings.AuthorizationPolicy.Name, surroundings.DestinationRule.Name},
 		"the kind of the object",
@@ -29,24 +31,26 @@ var missingCompanionTable = []facts.Row{
 type missingCompanion struct {
 	facts.Home
 	companion *facts.Companion
+	named     facts.Subject
 }
 
-// MissingCompanions returns the subjects for what a Strimzi Kafka resource lacks. Routes for external
+// MissingCompanions returns the subjects for what a Kafka or KafkaCluster resource lacks. Routes for external
 // clients are a fact of its brokers instead.
 func MissingCompanions(in facts.Home, missing []facts.Companion) (all []facts.Instance) {
+	subject := map[surroundings.Kind]facts.Subject{surroundings.StrimziKafka: facts.StrimziCompanion, surroundings.KoperatorCluster: koperatorCompanion}[surroundings.KindOf(in.Root)]
 	for i := range missing {
-		if surroundings.KindOf(in.Root) == surroundings.StrimziKafka && missing[i].Reason != verdict.CompanionExposed {
-			all = append(all, &missingCompanion{in, &missing[i]})
+		if subject != "" && missing[i].Reason != verdict.CompanionExposed {
+			all = append(all, &missingCompanion{in, &missing[i], subject})
 		}
 	}
 	return all
 }
 
-func (m *missingCompanion) Named() facts.Subject { return facts.StrimziCompanion }
+func (m *missingCompanion) Named() facts.Subject { return m.named }
 func (m *missingCompanion) Called() string       { return m.companion.Object.String() }
 func (m *missingCompanion) Within() facts.Home   { return m.Home }
 
-func (m *missingCompanion) subject() any      { return string(facts.StrimziCompanion) }
+func (m *missingCompanion) subject() any      { return string(m.named) }
 func (m *missingCompanion) kind() any         { return m.companion.Object.Kind }
 func (m *missingCompanion) objectName() any   { return m.companion.Object.Name }
 func (m *missingCompanion) lacks() any        { return true }

@@ -29,7 +29,7 @@ var Classes = []facts.Class{
 	{Subjects: []facts.Subject{facts.StrimziSuperUser}, Meaning: "a superUsers entry in a Strimzi Kafka resource", Table: strimziSuperUserTable},
 	{Subjects: []facts.Subject{facts.StrimziEntityOperator}, Meaning: "the Topic Operator or User Operator of a Strimzi Kafka resource", Table: entityOperatorTable},
 	{Subjects: []facts.Subject{strimziPortSubject}, Meaning: "port 9090 or 9091 of a Strimzi Kafka resource, unless Strimzi is known to authenticate it", Table: strimziPortTable},
-	{Subjects: []facts.Subject{facts.StrimziCompanion}, Meaning: "an Istio object that a Strimzi Kafka resource lacks", Table: missingCompanionTable},
+	{Subjects: []facts.Subject{facts.StrimziCompanion, koperatorCompanion}, Meaning: "an Istio object that a Strimzi Kafka or a Koperator KafkaCluster lacks", Table: missingCompanionTable},
 	{Subjects: []facts.Subject{facts.Access}, Meaning: "a Role or RoleBinding, which may grant access to the pods in its namespace", Table: accessTable},
 	{Subjects: []facts.Subject{facts.EnvoyPatch}, Meaning: "a configPatches entry in an EnvoyFilter that adds a Kafka or ZooKeeper filter", Table: envoyPatchTable},
 }

@@ -3,19 +3,16 @@ package objects
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/findings/about"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
-	"github.com/sluice-dev/sluice/internal/network/strimzinet"
+	"github.com/sluice-dev/sluice/internal/model/operated"
+	operatormodel "github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/operators"
-	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -63,56 +60,16 @@ type operator struct {
 type strictCluster struct {
 	name  verdict.Object
 	ports []int
-	// model is nil unless Strimzi manages the resource.
-	model *strimzi.Model
-	// unreachableFrom is a mode of the mesh from which the operator still sends plaintext, or empty. It
-	// is not set for Strimzi, whose connections are traced.
-	unreachableFrom mesh.Mode
+	// model is nil for a ZookeeperCluster.
+	model operated.Model
+	// rejectsAmbient is true if an operator in ambient mode still sends plaintext. It
+	// is not set if there is a model, whose connections are traced.
+	rejectsAmbient bool
 }
 
-// operatorKind describes how to recognize an operator and what it connects to.
-type operatorKind struct {
-	// program is the container's command, and option is a flag unique to it. option is empty if the
-	// program name is enough.
-	program, option string
-	// watched is the variable or flag that lists the watched namespaces.
-	watched  string
-	clusters surroundings.Kind
-	// servers is the role of the pods that it connects to.
-	servers catalogue.Role
-	port    func(cluster *document.Node) int
-	// labels returns those pods' labels for a cluster name.
-	labels func(name string) map[string]string
-}
-
-// operatorKinds are the operators other than Strimzi's that connect directly to their servers.
-// Sources: pkg/util/client/common.go in banzaicloud/koperator,
-// controllers/zookeepercluster_controller.go in pravega/zookeeper-operator, and both projects'
-// charts.
-var operatorKinds = []operatorKind{
-	{
-		program: "manager", option: "--cert-manager-namespace", watched: "--namespaces", clusters: surroundings.KoperatorCluster, servers: catalogue.Broker,
-		port:   koperatorPort,
-		labels: func(name string) map[string]string { return map[string]string{"app": "kafka", "kafka_cr": name} },
-	},
-	{
-		program: "zookeeper-operator", watched: "WATCH_NAMESPACE", clusters: surroundings.PravegaCluster, servers: catalogue.ZooKeeper,
-		port:   pravegaPort,
-		labels: func(name string) map[string]string { return map[string]string{"app": name, "kind": "ZookeeperMember"} },
-	},
-}
-
-// koperatorPort returns the port of the inter-broker listener, or 0.
-func koperatorPort(cluster *document.Node) int {
-	listeners := cluster.At("spec", "listenersConfig")
-	for _, listener := range slices.Concat(listeners.Get("internalListeners").Items(), listeners.Get("externalListeners").Items()) {
-		if port, ok := listener.Get("containerPort").Int(); ok && listener.Get("usedForInnerBrokerCommunication").IsTrue() {
-			return int(port)
-		}
-	}
-	return 0
-}
-
+// pravegaPort returns the port to which Pravega's operator connects.
+//
+// Source: controllers/zookeepercluster_controller.go in pravega/zookeeper-operator.
 func pravegaPort(cluster *document.Node) int {
 	for _, port := range cluster.At("spec", "ports").Items() {
 		if number, ok := port.Get("containerPort").Int(); ok && port.Get("name").Text() == "client" {
@@ -137,38 +94,33 @@ func RunsOperator(root *document.Node) bool {
 
 // strictSearch returns the search for operator.strict, or nil for an object that runs no operator.
 func strictSearch(ctx context.Context, in facts.Home, state surroundings.Surroundings) func() *strictCluster {
-	if found := strimzi.ReadOperator(in.Object, in.Name.Namespace); found != nil {
+	if found := operatormodel.ManagerIn(in.Object, in.Name.Namespace); found != nil {
 		return func() *strictCluster { return strictResource(ctx, found, state) }
 	}
-	for i := range operatorKinds {
-		kind := &operatorKinds[i]
-		for _, command := range workload.Commands(in.Root, kind.program) {
-			if options := script.ReadOptions(command.Words[1:]); kind.option == "" || options.First(kind.option) != nil {
-				return func() *strictCluster {
-					return kind.firstStrict(ctx, kind.watchedNamespaces(command.Container, options, in.Name.Namespace, state), state)
-				}
-			}
+	if commands := workload.Commands(in.Root, "zookeeper-operator"); len(commands) > 0 {
+		return func() *strictCluster {
+			return strictEnsemble(ctx, pravegaNamespaces(commands[0].Container, in.Name.Namespace, state), state)
 		}
 	}
 	return nil
 }
 
-// strictResource finds the first resource whose pods reject Strimzi's operator if it has no sidecar.
-func strictResource(ctx context.Context, operator *strimzi.Operator, state surroundings.Surroundings) *strictCluster {
-	for _, kind := range strimzi.Kinds {
+// strictResource finds the first resource whose pods reject its operator if that has no sidecar.
+func strictResource(ctx context.Context, manager operated.Manager, state surroundings.Surroundings) *strictCluster {
+	for _, kind := range operatormodel.Kinds {
 		for _, namespace := range state.NamespacesWith(kind, "") {
 			resources, _ := state.Objects(ctx, kind, namespace)
 			for _, resource := range resources {
-				if !operator.Manages(resource.Root, namespace) {
+				if !manager.Manages(resource.Root, namespace) {
 					continue
 				}
-				m := strimzi.Describe(ctx, resource, namespace, state)
+				m := operatormodel.Describe(ctx, resource, namespace, state)
 				var ports []int
-				for _, to := range m.StrictTargets(ctx, state) {
-					ports = append(ports, strimzi.OperatorPorts(to.Group.Component)...)
+				for _, to := range operated.StrictTargets(ctx, m, state) {
+					ports = append(ports, m.OperatorPorts(to.Group.Component)...)
 				}
 				if ports != nil {
-					return &strictCluster{name: m.Object, ports: ports, model: m}
+					return &strictCluster{name: m.Common().Object, ports: ports, model: m}
 				}
 			}
 		}
@@ -176,11 +128,12 @@ func strictResource(ctx context.Context, operator *strimzi.Operator, state surro
 	return nil
 }
 
-func (k *operatorKind) firstStrict(ctx context.Context, namespaces []string, state surroundings.Surroundings) *strictCluster {
+// strictEnsemble is strictResource for Pravega's operator.
+func strictEnsemble(ctx context.Context, namespaces []string, state surroundings.Surroundings) *strictCluster {
 	for _, namespace := range namespaces {
-		clusters, _ := state.Objects(ctx, k.clusters, namespace)
+		clusters, _ := state.Objects(ctx, surroundings.PravegaCluster, namespace)
 		for _, object := range clusters {
-			if found := k.requiringMTLS(ctx, facts.HomeOf(object, namespace), state); found != nil {
+			if found := requiringMTLS(ctx, facts.HomeOf(object, namespace), state); found != nil {
 				return found
 			}
 		}
@@ -188,76 +141,42 @@ func (k *operatorKind) firstStrict(ctx context.Context, namespaces []string, sta
 	return nil
 }
 
-// watchedNamespaces returns the namespaces that an operator watches. If none is configured, it
+// pravegaNamespaces returns the namespaces that Pravega's operator watches. If none is configured, it
 // watches all of them.
-func (k *operatorKind) watchedNamespaces(container *document.Node, given script.Options, own string, state surroundings.Surroundings) []string {
-	variable := document.EnvEntry(container, k.watched)
+func pravegaNamespaces(container *document.Node, own string, state surroundings.Surroundings) []string {
+	variable := document.EnvEntry(container, "WATCH_NAMESPACE")
 	if source := variable.Get("valueFrom"); source != nil {
 		if source.At("fieldRef", "fieldPath").Text() == "metadata.namespace" {
 			return []string{own}
 		}
 		return nil // the value comes from a source that cannot be read
 	}
-	var all []string
-	for name := range strings.SplitSeq(given.First(k.watched).Or(variable.Get("value").Text()), ",") {
-		if name = strings.TrimSpace(name); name != "" && name != "*" {
-			all = append(all, name)
-		}
+	if all := strings.FieldsFunc(variable.Get("value").Text(), func(r rune) bool { return r == ',' || r == ' ' || r == '*' }); len(all) > 0 {
+		return all
 	}
-	if all == nil {
-		return state.NamespacesWith(k.clusters, "")
-	}
-	return all
+	return state.NamespacesWith(surroundings.PravegaCluster, "")
 }
 
-// requiringMTLS returns the cluster if its servers are known to require mTLS on the operator's port,
+// requiringMTLS returns a ZookeeperCluster if its servers are known to require mTLS on the operator's port,
 // and otherwise nil.
-func (k *operatorKind) requiringMTLS(ctx context.Context, cluster facts.Home, state surroundings.Surroundings) (found *strictCluster) {
-	port, namespace := k.port(cluster.Root), cluster.Name.Namespace
-	read := operators.ReadResource(cluster.Root)
-	if port == 0 || read == nil {
+func requiringMTLS(ctx context.Context, cluster facts.Home, state surroundings.Surroundings) *strictCluster {
+	port, namespace, template := pravegaPort(cluster.Root), cluster.Name.Namespace, cluster.Root.At("spec", "pod")
+	labels := operated.Merge([]*document.Node{operated.Text("app", cluster.Name.Name), operated.Text("kind", "ZookeeperMember")}, template.Get("labels").Entries())
+	metadata := document.View(labels.WithKey("labels"), operated.Merge(template.Get("annotations").Entries()).WithKey("annotations"))
+	proxy := mesh.FindSidecar(document.View(metadata.WithKey("metadata")))
+	found, peerMode := &strictCluster{name: cluster.Name, ports: []int{port}}, mesh.PeerMode
+	switch mode := mesh.Of(ctx, proxy, namespace, state).Mode(); {
+	case mode == mesh.AmbientMode:
+		peerMode = mesh.ZtunnelPeerMode
+	case mode != mesh.SidecarMode || mesh.InboundBypass(proxy.Pod, port) != nil:
+		return nil
+	case mesh.HBONEOf(ctx, proxy, namespace, state).Accepted == mesh.No:
+		found.rejectsAmbient = true
+	}
+	if required, known := peerMode(ctx, state, mesh.Inbound{Namespace: namespace, Labels: labels, Port: port}); known != surroundings.Found || required.Mode != "STRICT" {
 		return nil
 	}
-	for i := range read.Parts {
-		part := &read.Parts[i]
-		if part.Role != k.servers {
-			continue
-		}
-		labels := k.labelsOf(cluster.Name.Name, part)
-		metadata := []*document.Node{labels.WithKey("labels")}
-		if annotations := part.Node.At(part.Annotations...); annotations != nil {
-			metadata = append(metadata, annotations.Copy().WithKey("annotations"))
-		}
-		proxy := mesh.FindSidecar(document.NewMapping(document.NewMapping(metadata...).WithKey("metadata")))
-		mode, peerMode := mesh.Of(ctx, proxy, namespace, state).Mode(), mesh.PeerMode
-		found = &strictCluster{name: cluster.Name, ports: []int{port}}
-		switch {
-		case mode == mesh.AmbientMode:
-			if peerMode = mesh.ZtunnelPeerMode; cluster.Root.At("spec", "headlessServiceEnabled").IsTrue() {
-				found.unreachableFrom = mesh.SidecarMode
-			}
-		case mode != mesh.SidecarMode || mesh.InboundBypass(proxy.Pod, port) != nil:
-			return nil
-		case mesh.HBONEOf(ctx, proxy, namespace, state).Accepted == mesh.No:
-			found.unreachableFrom = mesh.AmbientMode
-		}
-		if required, known := peerMode(ctx, state, mesh.Inbound{Namespace: namespace, Labels: labels, Port: port}); known != surroundings.Found || required.Mode != "STRICT" {
-			return nil
-		}
-	}
 	return found
-}
-
-// labelsOf returns the labels of the pods that an operator creates for a part of its resource.
-func (k *operatorKind) labelsOf(cluster string, part *operators.Part) *document.Node {
-	var all []*document.Node
-	for name, value := range k.labels(cluster) {
-		all = append(all, document.NewString(value).WithKey(name))
-	}
-	for _, label := range part.Node.At(part.Labels...).Entries() {
-		all = append(all, document.NewString(label.Text()).WithKey(label.Key))
-	}
-	return document.NewMapping(all...)
 }
 
 func (o *operator) Named() facts.Subject { return facts.Operator }
@@ -282,7 +201,7 @@ func (o *operator) dependsOn() any  { return "" }
 
 func (o *operator) cutOff() any {
 	mode := o.membership.Mode()
-	return o.strict() != nil && (mode == mesh.NoMesh || mode == o.strict().unreachableFrom)
+	return o.strict() != nil && (mode == mesh.NoMesh || mode == mesh.AmbientMode && o.strict().rejectsAmbient)
 }
 
 // Occurrences implements about.Lister. The fact "because" only words what strict_cluster identifies.
@@ -300,7 +219,6 @@ func (o *operator) because() any {
 	return fmt.Sprintf(map[mesh.Mode]string{
 		mesh.NoMesh:      "this operator has no sidecar, but the servers of %s accept only mTLS",
 		mesh.AmbientMode: "this operator is in ambient mode, but the sidecars of %s accept only mTLS, and no HBONE",
-		mesh.SidecarMode: "this operator's sidecar sends no HBONE to a headless Service, but the servers of %s are in ambient mode and require it",
 	}[o.membership.Mode()], o.strictCluster())
 }
 
@@ -308,12 +226,9 @@ func (o *operator) fix() any {
 	if o.cutOff() == false {
 		return ""
 	}
-	restart := "with a sidecar"
-	if o.strict().unreachableFrom == mesh.SidecarMode {
-		restart = "in ambient mode"
+	const restart = "restart the operator with a sidecar"
+	if m := o.strict().model; m != nil && operated.AnyUnguarded(m, o.strict().ports) {
+		return operatornet.KeepClosed(m, restart)
 	}
-	if m := o.strict().model; m != nil && m.Unguarded() != nil {
-		return strimzinet.KeepClosed(m, "restart the operator "+restart)
-	}
-	return fmt.Sprintf("restart the operator %s, or set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects those pods", restart, strimzinet.PortList(o.strict().ports))
+	return fmt.Sprintf("%s, or set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects those pods", restart, operatornet.PortList(o.strict().ports))
 }

@@ -92,7 +92,7 @@ metadata: {name: streams, labels: {istio-injection: enabled}}
 apiVersion: kafka.banzaicloud.io/v1beta1
 kind: KafkaCluster
 metadata: {name: events, namespace: streams}
-spec: {brokers: [{id: 0, brokerConfig: {brokerAnnotations: {}, brokerLabels: {tier: data}}}], listenersConfig: {internalListeners: [{containerPort: 29093}, {containerPort: 29092, usedForInnerBrokerCommunication: true}]}}
+spec: {cruiseControlConfig: {cruiseControlEndpoint: "elsewhere:8090"}, brokers: [{id: 0, brokerConfig: {brokerAnnotations: {}, brokerLabels: {tier: data}}}], listenersConfig: {internalListeners: [{containerPort: 29093}, {containerPort: 29092, usedForInnerBrokerCommunication: true}]}}
 ---
 apiVersion: zookeeper.pravega.io/v1beta1
 kind: ZookeeperCluster
@@ -117,12 +117,14 @@ spec: {selector: {matchLabels: {LABEL}}, portLevelMtls: {PORT: {mode: PERMISSIVE
 	for _, test := range []struct{ name, operator, state, want string }{
 		{"Koperator brokers", koperator, state, "streams/events"},
 		{"another port is permissive", koperator, opened("kafka_cr: events", "29093"), "streams/events"},
-		{"the operator's port is permissive", koperator, opened("kafka_cr: events", "29092"), ""},
-		{"permissive by a custom broker label", koperator, opened("tier: data", "29092"), ""},
-		{"port excluded from the sidecar", koperator, strings.Replace(state, "brokerAnnotations: {}", "brokerAnnotations: {traffic.sidecar.istio.io/excludeInboundPorts: '29092'}", 1), ""},
-		{"a cluster without listeners", koperator, strings.Replace(state, "listenersConfig", "listeners", 1), ""},
+		{"only the admin port is permissive", koperator, opened("kafka_cr: events", "29092"), "streams/events"},
+		{"both of the operator's ports are permissive", koperator, opened("kafka_cr: events", "9020: {mode: PERMISSIVE}, 29092"), ""},
+		{"permissive by a custom broker label", koperator, opened("tier: data", "9020: {mode: PERMISSIVE}, 29092"), ""},
+		{"ports excluded from the sidecar", koperator, strings.Replace(state, "brokerAnnotations: {}", "brokerAnnotations: {traffic.sidecar.istio.io/excludeInboundPorts: '9020,29092'}", 1), ""},
+		{"only Cruise Control is strict", koperator, strings.Replace(opened("app: kafka", "9020: {mode: PERMISSIVE}, 29092"), "cruiseControlEndpoint", "image", 1), "streams/events"},
+		{"a cluster without listeners has metrics", koperator, strings.Replace(state, "listenersConfig", "listeners", 1), "streams/events"},
 		{"an external listener for brokers", koperator, strings.Replace(opened("kafka_cr: events", "29093"), "internalListeners", "externalListeners", 1), "streams/events"},
-		{"a cluster without brokers", koperator, strings.Replace(state, "brokers:", "groups:", 1), ""},
+		{"a patch may add the brokers", koperator, strings.Replace(state, "brokers:", "groups:", 1), "streams/events"},
 		{"Pravega servers", pravega, state, "streams/zk"},
 		{"Pravega port is permissive", pravega, opened("kind: ZookeeperMember", "2182"), ""},
 		{"default port", pravega, strings.Replace(opened("kind: ZookeeperMember", "2181"), "ports: ", "containers: ", 1), ""},

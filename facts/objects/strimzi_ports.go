@@ -6,7 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
-	"github.com/sluice-dev/sluice/internal/network/strimzinet"
+	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -40,7 +40,7 @@ type strimziPort struct {
 	number          int
 	unauthenticated mesh.Answer
 	evidence        string
-	exposure        strimzinet.Exposure
+	exposure        operatornet.Exposure
 }
 
 // unguardedPorts returns nothing for a cluster with Strimzi's own mutual TLS.
@@ -55,8 +55,9 @@ func (k *kafkaResource) unguardedPorts(ctx context.Context, state surroundings.S
 		unauthenticated = mesh.Yes
 	}
 	m := strimzi.Describe(ctx, k.Object, k.Name.Namespace, state)
-	for _, port := range m.Unguarded() {
-		all = append(all, &strimziPort{k, port, unauthenticated, evidence, strimzinet.ExposureOf(ctx, m, port, state)})
+	ports, _ := m.Unguarded()
+	for _, port := range ports {
+		all = append(all, &strimziPort{k, port, unauthenticated, evidence, operatornet.ExposureOf(ctx, m, port, state)})
 	}
 	return all
 }

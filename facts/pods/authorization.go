@@ -148,8 +148,8 @@ func (a *Authorization) readStrimzi(resource *document.Node, config *broker.Conf
 	a.readExceptions(config)
 }
 
-// Described returns the listeners and authorization settings of a Strimzi Kafka resource, the
-// authorization settings of a Koperator KafkaCluster, or nil for any other object.
+// Described returns the client listeners and authorization settings of a Strimzi Kafka or a Koperator
+// KafkaCluster, or nil for any other object.
 func Described(root *document.Node, namespace string) ([]ClientListener, *Authorization) {
 	config := operator.Config(root)
 	if config == nil {
@@ -157,10 +157,10 @@ func Described(root *document.Node, namespace string) ([]ClientListener, *Author
 	}
 	in := facts.HomeOf(surroundings.Object{Root: root}, namespace)
 	a := &Authorization{Brokers: in.Name, Cluster: ClusterName{in.Name.Namespace, in.Name.Name}, Operated: true, At: root}
-	if surroundings.KindOf(root) != surroundings.StrimziKafka {
+	if surroundings.KindOf(root) == surroundings.StrimziKafka {
+		a.readStrimzi(root, config)
+	} else {
 		a.read(config)
-		return nil, a
 	}
-	a.readStrimzi(root, config)
-	return strimziListeners(in), a
+	return describedListeners(in, config), a
 }

@@ -7,10 +7,13 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/ambientpath"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/operated"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -40,7 +43,7 @@ type ClientListener struct {
 	Addresses []Address
 	Port      int
 	// Cluster is the resource whose KafkaUsers apply to the listener, and SecretPrefix is the name
-	// prefix of their Secrets. Both are empty unless the listener comes from a Strimzi resource.
+	// prefix of their Secrets. Both are empty unless the listener comes from an operator's resource.
 	Cluster      ClusterName
 	SecretPrefix string
 	// UserNamespace is the namespace of those KafkaUsers.
@@ -159,22 +162,28 @@ func singleDomain(domains string) string {
 	return domains
 }
 
-// strimziListeners returns the listeners of a Strimzi Kafka resource.
-func strimziListeners(in facts.Home) (listeners []ClientListener) {
-	for _, l := range strimzi.Listeners(in.Root) {
-		by := new(strimzi.ReadListener(in.Root, l.Node)).PrincipalFrom()
+// describedListeners returns the client listeners of an operator's resource.
+func describedListeners(in facts.Home, config *broker.Config) (listeners []ClientListener) {
+	m := operator.Describe(context.Background(), in.Object, in.Name.Namespace, surroundings.None{})
+	services := m.Services()
+	for _, port := range operated.AllPorts(m, operated.Node) {
+		l := config.ListenerOn(port.Number)
+		if port.Declared == nil || l.Controller {
+			continue
+		}
 		client := ClientListener{
-			Brokers: in.Name, Listener: l.Name, By: AuthMethod(by), Port: l.Port, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
+			Brokers: in.Name, Listener: port.Listener, By: AuthMethod(l.PrincipalFrom()), Port: port.Number, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
 			SecretPrefix:  in.Root.At("spec", "entityOperator", "userOperator", "secretPrefix").Text(),
 			UserNamespace: strimzi.WatchedNamespace(in.Root, in.Name.Namespace),
 		}
-		config := in.Root.At("spec", "kafka", "config")
-		if by == broker.AuthMesh {
-			trusted := config.Get(identity.TrustDomainsProperty).Text()
-			client.setMeshIdentity(trusted, singleDomain(trusted), config.Get(identity.NameProperty).Text())
+		if client.By == KnownByMesh {
+			trusted := config.Value(identity.TrustDomainsProperty).Text
+			client.setMeshIdentity(trusted, singleDomain(trusted), config.Value(identity.NameProperty).Text)
 		}
-		for _, service := range l.Services(in.Name.Name) {
-			client.Addresses = append(client.Addresses, Address{in.Name.Namespace, service, l.Port})
+		for _, service := range services {
+			if slices.ContainsFunc(service.Root.At("spec", "ports").Items(), func(item *document.Node) bool { return item.Get("name").Text() == port.Name }) {
+				client.Addresses = append(client.Addresses, Address{in.Name.Namespace, service.Root.At("metadata", "name").Text(), port.Number})
+			}
 		}
 		listeners = append(listeners, client)
 	}

@@ -5,7 +5,8 @@
 //   - topology decides where a name leads, and which nodes form one Kafka cluster.
 //   - drift finds the pod fields that an operator compares and Istio or another webhook changes.
 //   - clientconfig finds the bootstrap addresses and security settings of any application.
-//   - strimzi derives the pods, Services and connections that Strimzi creates from its resources.
-//   - operator derives the brokers and their config from any operator's resource, and knows how to
-//     make it restart its pods.
+//   - operated describes the pods, Services and connections that an operator creates for a resource.
+//   - strimzi and koperator derive them from the resources of those operators.
+//   - operator finds that model and the broker config for any operator's resource, and knows how to
+//     make the operator restart its pods.
 package model

@@ -11,7 +11,7 @@
 //
 // These use links, or prepare its input:
 //
-//   - strimzinet turns a Strimzi resource into clients and servers.
+//   - operatornet turns an operator's resource into clients and servers.
 //   - advertise decides whether brokers can safely advertise a Service each.
 //   - migration shows the cluster as --assume-ambient assumes it.
 //

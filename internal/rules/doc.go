@@ -3,5 +3,6 @@
 //
 //   - rolefacts describes the Kafka rules of a Role, and the clusters that Roles apply to.
 //   - featurefacts describes whether the plugin's optional features take effect.
+//   - koperatorfacts describes the listeners of a KafkaCluster.
 //   - readiness decides whether a broker lacks a readiness probe, and whether adding one is safe.
 package rules

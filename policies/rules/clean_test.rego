@@ -386,6 +386,19 @@ operator := {
 	"depends_on": "",
 }
 
+koperator_node_listener := {
+	"subject": "koperator-node-listener",
+	"listener": "controller",
+	"authenticates": true,
+	"cluster_authorizes": true,
+	"anonymous_super_user": false,
+	"listener_offered": false,
+	"open_listener": "",
+	"open_listener_refuses": false,
+	"anonymous_denied": false,
+	"certificate_lacks_names": false,
+}
+
 strimzi_companion := {
 	"subject": "strimzi-companion",
 	"companion_kind": "DestinationRule",

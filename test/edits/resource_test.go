@@ -18,6 +18,10 @@ var resourceEdits = []edit{
 
 	{rule: "security/broken-tls-version", deployment: "koperator", old: "auto.create.topics.enable=false", new: "ssl.enabled.protocols=TLSv1"},
 	{rule: "mesh/operator-replaces-pods", deployment: "koperator", old: "      brokerAnnotations:\n", new: "      brokerAnnotations:\n        prometheus.io/port: \"9020\"\n", at: "prometheus.io/port"},
+	{rule: "identity/koperator-anonymous-nodes", deployment: "koperator-kraft", old: "{name: internal, type: ssl", new: "{name: internal, type: plaintext"},
+	{rule: "quorum/koperator-headless-names", deployment: "koperator-kraft", old: "headlessServiceEnabled: false", new: "headlessServiceEnabled: true"},
+	{rule: "mesh/koperator-objects-missing", deployment: "koperator-kraft", without: "AuthorizationPolicy events-kafka-clients", at: "name: events\n  namespace: streams\nspec:\n  kRaft"},
+	{rule: "acl/listener-without-authentication", deployment: "koperator-kraft", old: "{name: clients, type: ssl", new: "{name: clients, type: plaintext"},
 	{rule: "security/password-in-the-open", deployment: "koperator", old: "auto.create.topics.enable=false", new: "ssl.keystore.password=changeit"},
 
 	{rule: "quorum/even-number-of-voters", deployment: "zookeeper-operator", old: "replicas: 3", new: "replicas: 2"},

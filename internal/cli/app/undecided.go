@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -82,5 +83,15 @@ func (r *Review) noteUnknown(ctx context.Context, network *pipeline.Network, mem
 	if at >= 0 {
 		message := fmt.Sprintf("it is unknown whether %s can connect to %s: %s", member.Named(), connections[at].To, connections[at].Because)
 		r.app.Unread().Add(r.environment, unread.At(member.In.Document.Position(member.In.Root), message, "sluice can-connect shows the steps", unread.Scope{Undecided: true}))
+	}
+}
+
+// noteUnmodeled lists the resources of operators for which only some checks exist.
+func (r *Review) noteUnmodeled(doc *document.Document) {
+	for root := range workload.Objects(doc.Root) {
+		if what := operator.Unchecked(root); what != "" {
+			message := fmt.Sprintf("for %s, only the settings in the resource were checked, not %s", workload.Identify(root), what)
+			r.app.Unread().Add(r.environment, unread.At(doc.Position(root), message, "run sluice audit, which checks the running pods", unread.Scope{Undecided: true}))
+		}
 	}
 }

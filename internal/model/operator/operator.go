@@ -6,10 +6,15 @@
 package operator
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/koperator"
+	"github.com/sluice-dev/sluice/internal/model/operated"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -18,23 +23,24 @@ type Operator interface {
 	// Config returns the config that a resource gives its brokers. It is nil for a resource of another
 	// kind, and if that is not modeled.
 	Config(resource *document.Node) *broker.Config
-	// Brokers returns each kind of broker pod of a resource, or nil likewise. namespace applies to a
+	// Describe returns what the operator creates for a resource, or nil likewise. namespace applies to a
 	// resource that names none.
-	Brokers(ctx context.Context, resource *document.Node, namespace string, state surroundings.Surroundings) []*Pods
+	Describe(ctx context.Context, resource surroundings.Object, namespace string, state surroundings.Surroundings) operated.Model
+	// ManagerIn returns nil unless an object runs the operator, and its connections are modeled.
+	ManagerIn(object surroundings.Object, namespace string) operated.Manager
 	roller
 }
 
-var all = []Operator{strimziOperator{}, koperator{}, confluent{}, pravega{}}
+var all = []Operator{strimziOperator{}, koperatorOperator{}, confluent{}, pravega{}}
 
-// Pods is one kind of broker pod, and how clients reach it.
-type Pods struct {
-	// Services lists the Services that clients connect through.
-	Services []surroundings.Object
-	// Pod represents all of them, with the labels that the Services select.
-	Pod surroundings.Object
-	// Listeners holds the listener definitions in the resource.
-	Listeners []*document.Node
-}
+// Clusters are the modeled kinds that describe a Kafka cluster. Kinds are all that Describe reads.
+var (
+	Clusters = []surroundings.Kind{surroundings.StrimziKafka, surroundings.KoperatorCluster}
+	Kinds    = append(slices.Clone(strimzi.Kinds), surroundings.KoperatorCluster)
+)
+
+// ManagerLabels holds a selector for the pods of each modeled operator.
+var ManagerLabels = []map[string]string{strimzi.OperatorLabels, koperator.ManagerLabels}
 
 // Config is Operator.Config for the resource of any operator.
 func Config(resource *document.Node) *broker.Config {
@@ -46,14 +52,42 @@ func Config(resource *document.Node) *broker.Config {
 	return nil
 }
 
-// Brokers is Operator.Brokers for the resource of any operator.
-func Brokers(ctx context.Context, resource *document.Node, namespace string, state surroundings.Surroundings) []*Pods {
+// Describe is Operator.Describe for the resource of any operator.
+func Describe(ctx context.Context, resource surroundings.Object, namespace string, state surroundings.Surroundings) operated.Model {
 	for _, one := range all {
-		if pods := one.Brokers(ctx, resource, namespace, state); pods != nil {
-			return pods
+		if m := one.Describe(ctx, resource, namespace, state); m != nil {
+			return m
 		}
 	}
 	return nil
+}
+
+// ManagerIn is Operator.ManagerIn for any operator.
+func ManagerIn(object surroundings.Object, namespace string) operated.Manager {
+	for _, one := range all {
+		if found := one.ManagerIn(object, namespace); found != nil {
+			return found
+		}
+	}
+	return nil
+}
+
+// ClusterOf returns the name of the modeled resource that a pod belongs to, or "".
+func ClusterOf(pod *document.Node) string {
+	return cmp.Or(strimzi.ClusterOf(pod), pod.At("metadata", "labels", koperator.ClusterLabel).Text())
+}
+
+// Unchecked returns what is not checked for a resource that runs Kafka or ZooKeeper under an operator
+// without a model, or "" for any other object.
+func Unchecked(resource *document.Node) string {
+	switch kind := surroundings.KindOf(resource); {
+	case kind == surroundings.PravegaCluster:
+		return "the Services that Pravega's operator creates, and the connections between the servers and from their clients"
+	case kind.Group == "platform.confluent.io" && slices.Contains([]string{"Kafka", "KRaftController", "Zookeeper"}, kind.Name):
+		return "the listeners, ACLs and Services that Confluent for Kubernetes creates, and the connections of its servers and its operator"
+	default:
+		return ""
+	}
 }
 
 // podsOnly is an operator whose brokers are only known from their pods.
@@ -61,6 +95,8 @@ type podsOnly struct{}
 
 func (podsOnly) Config(*document.Node) *broker.Config { return nil }
 
-func (podsOnly) Brokers(context.Context, *document.Node, string, surroundings.Surroundings) []*Pods {
+func (podsOnly) Describe(context.Context, surroundings.Object, string, surroundings.Surroundings) operated.Model {
 	return nil
 }
+
+func (podsOnly) ManagerIn(surroundings.Object, string) operated.Manager { return nil }

@@ -122,7 +122,9 @@ func (strimziOperator) RollCommand(owner *catalogue.Owner, parent verdict.Object
 	return kubectl(parent, "annotate --overwrite "+kind+" "+parent.Name+" "+strimziRoll)
 }
 
-func (koperator) RollCommand(*catalogue.Owner, verdict.Object, catalogue.Role) string { return "" }
+func (koperatorOperator) RollCommand(*catalogue.Owner, verdict.Object, catalogue.Role) string {
+	return ""
+}
 
 func (confluent) RollCommand(owner *catalogue.Owner, parent verdict.Object, role catalogue.Role) string {
 	switch {

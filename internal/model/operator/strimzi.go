@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -15,7 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// strimziOperator adapts package strimzi, which models much more than the brokers.
+// strimziOperator adapts package strimzi.
 type strimziOperator struct{}
 
 func (strimziOperator) Config(resource *document.Node) *broker.Config {
@@ -26,7 +27,7 @@ func (strimziOperator) Config(resource *document.Node) *broker.Config {
 	declared := broker.Declared{
 		ZooKeeper: resource.At("spec", "zookeeper") != nil && resource.At("metadata", "annotations", "strimzi.io/kraft").Text() != "enabled",
 		Versions: []string{cmp.Or(
-			fieldValue(kafka.Get("version")).Text, versionOf("strimzi-kafka", kafka.Get("image")), resource.At("status", "kafkaVersion").Text(),
+			fieldValue(kafka.Get("version")).Text, operated.VersionOf("strimzi-kafka", kafka.Get("image")), resource.At("status", "kafkaVersion").Text(),
 		)},
 		VersionRemedy: "set spec.kafka.version",
 	}
@@ -82,21 +83,24 @@ func (s strimziProperties) All(yield func(string, broker.Value) bool) {
 	}
 }
 
-// Brokers returns nil if the listeners are in a format that Strimzi no longer supports.
-func (strimziOperator) Brokers(ctx context.Context, resource *document.Node, namespace string, state surroundings.Surroundings) (pods []*Pods) {
-	if surroundings.KindOf(resource) != surroundings.StrimziKafka {
-		return nil
+func (strimziOperator) Describe(ctx context.Context, resource surroundings.Object, namespace string, state surroundings.Surroundings) operated.Model {
+	if m := strimzi.Describe(ctx, resource, namespace, state); m != nil {
+		return m
 	}
-	m := strimzi.Describe(ctx, surroundings.Object{Root: resource}, namespace, state)
-	if len(m.Listeners) == 0 {
-		return nil
+	return nil
+}
+
+func (strimziOperator) ManagerIn(object surroundings.Object, namespace string) operated.Manager {
+	if found := strimzi.ReadOperator(object, namespace); found != nil {
+		return found
 	}
-	services, listeners := m.Services(), make([]*document.Node, len(m.Listeners))
-	for i, listener := range m.Listeners {
-		listeners[i] = listener.Node
+	return nil
+}
+
+// fieldValue returns the value of a scalar field, which may be nil.
+func fieldValue(field *document.Node) broker.Value {
+	if field == nil {
+		return broker.Value{}
 	}
-	for _, g := range m.Brokers() {
-		pods = append(pods, &Pods{Services: services, Pod: surroundings.Object{Root: g.Pod}, Listeners: listeners})
-	}
-	return pods
+	return broker.ValueOf(operated.Setting(field, script.Scalar(field)))
 }

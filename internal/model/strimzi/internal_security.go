@@ -69,11 +69,10 @@ func securityIn(config *document.Node, source string) InternalSecurity {
 // SuperUserPorts returns the ports on which Strimzi's components connect as super users.
 func SuperUserPorts() []int { return []int{ControlPlanePort, ReplicationPort} }
 
-// Unguarded returns the SuperUserPorts unless Strimzi is known to authenticate them. Only the mesh
-// protects them then, so nothing may open them there.
-func (m *Model) Unguarded() []int {
+// Unguarded implements operated.Model. It returns the SuperUserPorts unless Strimzi is known to authenticate them.
+func (m *Model) Unguarded() (ports []int, because string) {
 	if len(m.Nodes()) == 0 || m.Internal.Authenticated == mesh.Yes {
-		return nil
+		return nil, ""
 	}
-	return SuperUserPorts()
+	return SuperUserPorts(), m.Internal.Because
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -94,16 +95,10 @@ func (l Listener) Bootstrap(cluster string) string {
 	return cluster + "-kafka-" + l.Name + "-bootstrap"
 }
 
-// Services returns the names of the Services through which a client can bootstrap on this listener.
-func (l Listener) Services(cluster string) []string {
-	if l.Internal() {
-		return []string{l.Bootstrap(cluster), cluster + headlessSuffix}
-	}
-	return []string{l.Bootstrap(cluster)}
-}
-
 // BrokerService returns the name of the Service for one broker of a listener that is not internal.
-func (l Listener) BrokerService(g *Group, id int64) string { return l.ServiceOf("", g.PodName(id)) }
+func (l Listener) BrokerService(g *operated.Group, id int64) string {
+	return l.ServiceOf("", PodName(g, id))
+}
 
 // ServiceOf is BrokerService for a pod, or Bootstrap if pod is empty.
 func (l Listener) ServiceOf(cluster, pod string) string {
@@ -161,11 +156,11 @@ func (l Listener) override(id int64, field string) *document.Node {
 }
 
 // AdvertisedHost returns the host that the listener sets for one broker, or "" if it sets none.
-func (l Listener) AdvertisedHost(g *Group, id int64) string {
+func (l Listener) AdvertisedHost(g *operated.Group, id int64) string {
 	if host := l.override(id, "advertisedHost").Text(); host != "" {
 		return host
 	}
-	pod := g.PodName(id)
+	pod := PodName(g, id)
 	if len(g.IDs) == 0 {
 		pod = workload.HiddenPart
 	}
@@ -191,9 +186,15 @@ func (l Listener) advertisedPort(id int64) (port int64, known bool) {
 	}
 }
 
-// Advertised returns the HOST:PORT that the group's first broker advertises on a listener, with
-// placeholders for what the cluster assigns. It returns "" if that depends on unknown node IDs.
-func (m *Model) Advertised(g *Group, l Listener) string {
+// Advertised implements operated.Model. Without a pod, the address is unknown if it depends on unknown node IDs.
+func (m *Model) Advertised(g *operated.Group, port *operated.Port, pod *workload.Replica) string {
+	l := listenerOn(port)
+	switch {
+	case pod != nil:
+		return m.advertisedBy(g, l, NodeID(pod.Name))
+	case port.Declared == nil:
+		return ""
+	}
 	var id int64
 	if len(g.IDs) > 0 {
 		id = g.IDs[0]
@@ -203,22 +204,21 @@ func (m *Model) Advertised(g *Group, l Listener) string {
 	if len(g.IDs) == 0 && l.AdvertisedHost(g, id) == "" {
 		return ""
 	}
-	return m.AdvertisedBy(g, l, id)
+	return m.advertisedBy(g, l, id)
 }
 
-// AdvertisedBy is like Advertised for the broker with an ID.
-func (m *Model) AdvertisedBy(g *Group, l Listener, id int64) string {
+func (m *Model) advertisedBy(g *operated.Group, l Listener, id int64) string {
 	host := l.AdvertisedHost(g, id)
 	switch {
 	case host != "":
 	case l.Type == "nodeport":
 		host = workload.NodeIPHost
 	case !l.InCluster():
-		host = cmp.Or(l.Host(g.PodName(id)), workload.HiddenPart)
+		host = cmp.Or(l.Host(PodName(g, id)), workload.HiddenPart)
 	case l.Internal():
-		host = g.PodName(id) + "." + m.host(m.Object.Name+headlessSuffix)
+		host = PodName(g, id) + "." + m.Host(m.Object.Name+headlessSuffix)
 	default:
-		host = m.host(l.BrokerService(g, id))
+		host = m.Host(l.BrokerService(g, id))
 	}
 	if port, known := l.advertisedPort(id); known {
 		return net.JoinHostPort(host, strconv.FormatInt(port, 10))

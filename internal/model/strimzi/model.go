@@ -8,24 +8,19 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Component is a kind of pod, by the value of the label strimzi.io/component-type.
-type Component string
-
-// The components. A Node is a broker, a controller, or both.
+// The components that only Strimzi has. Each operated.Component is the value of the label
+// strimzi.io/component-type.
 const (
-	Node           Component = "kafka"
-	ZooKeeper      Component = "zookeeper"
-	EntityOperator Component = "entity-operator"
-	CruiseControl  Component = "cruise-control"
-	Exporter       Component = "kafka-exporter"
-	Connect        Component = "kafka-connect"
-	MirrorMaker    Component = "kafka-mirror-maker-2"
-	Bridge         Component = "kafka-bridge"
+	Exporter    operated.Component = "kafka-exporter"
+	Connect     operated.Component = "kafka-connect"
+	MirrorMaker operated.Component = "kafka-mirror-maker-2"
+	Bridge      operated.Component = "kafka-bridge"
 )
 
 // The kinds of workload that hold the pods.
@@ -33,7 +28,7 @@ const podSet, deployment = "StrimziPodSet", "Deployment"
 
 // componentRow describes one component.
 type componentRow struct {
-	component Component
+	component operated.Component
 	resource  surroundings.Kind
 	// field leads from spec to the component's settings; empty if they are in spec itself.
 	field string
@@ -44,10 +39,10 @@ type componentRow struct {
 // Sources: the classes named *Resources in api/, and the models in cluster-operator/, of
 // strimzi/strimzi-kafka-operator.
 var components = []componentRow{
-	{Node, surroundings.StrimziKafka, "kafka", "-kafka", podSet},
-	{ZooKeeper, surroundings.StrimziKafka, "zookeeper", "-zookeeper", podSet},
-	{EntityOperator, surroundings.StrimziKafka, "entityOperator", "-entity-operator", deployment},
-	{CruiseControl, surroundings.StrimziKafka, "cruiseControl", "-cruise-control", deployment},
+	{operated.Node, surroundings.StrimziKafka, "kafka", "-kafka", podSet},
+	{operated.ZooKeeper, surroundings.StrimziKafka, "zookeeper", "-zookeeper", podSet},
+	{operated.EntityOperator, surroundings.StrimziKafka, "entityOperator", "-entity-operator", deployment},
+	{operated.CruiseControl, surroundings.StrimziKafka, "cruiseControl", "-cruise-control", deployment},
 	{Exporter, surroundings.StrimziKafka, "kafkaExporter", "-kafka-exporter", deployment},
 	{Connect, surroundings.StrimziConnect, "", "-connect", podSet},
 	{MirrorMaker, surroundings.StrimziMirrorMaker, "", "-mirrormaker2", podSet},
@@ -57,35 +52,14 @@ var components = []componentRow{
 // Kinds are the kinds of resource that Describe reads.
 var Kinds = []surroundings.Kind{surroundings.StrimziKafka, surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge}
 
-// Model is what the Cluster Operator creates for one resource.
+// Model implements operated.Model: it is what the Cluster Operator creates for one resource.
 type Model struct {
-	Resource surroundings.Object
-	// Object names the resource, with the namespace that it will be in.
-	Object    verdict.Object
-	Groups    []*Group
+	operated.Layout
 	Listeners []Listener
 	// Internal only applies to a Kafka resource.
 	Internal InternalSecurity
 	// Settled is false if node IDs are predicted as for a new cluster with several pools.
 	Settled bool
-}
-
-// Group is a set of pods with one template: a node pool, or all pods of another component.
-type Group struct {
-	Component Component
-	// Workload is the StrimziPodSet or Deployment that holds the pods.
-	Workload verdict.Object
-	// Pod stands for all of them. It has their labels, annotations, service account and ports.
-	Pod *document.Node
-	// Source is the object that has the pod template.
-	Source surroundings.Object
-	// Pool, Broker and Controller only apply to nodes.
-	Pool               string
-	Broker, Controller bool
-	// IDs are the numbers in the pod names; empty if they are not known.
-	IDs []int64
-	// Assumed is true for a group that stands in for node pools that are not visible.
-	Assumed bool
 }
 
 // Describe returns the model of a Kafka, KafkaConnect, KafkaMirrorMaker2 or KafkaBridge, and nil for
@@ -95,12 +69,15 @@ func Describe(ctx context.Context, resource surroundings.Object, namespace strin
 	if !slices.Contains(Kinds, kind) {
 		return nil
 	}
-	m := &Model{Resource: resource, Object: workload.Identify(resource.Root)}
+	m := &Model{Layout: operated.Layout{
+		Resource: resource, Object: workload.Identify(resource.Root),
+		Terms: operated.Terms{Product: "Strimzi", Manager: "the Cluster Operator", SelectBy: []string{NameLabel}},
+	}}
 	m.Object.Namespace = cmp.Or(m.Object.Namespace, namespace)
 	for _, row := range components {
 		switch {
 		case row.resource != kind:
-		case row.component == Node:
+		case row.component == operated.Node:
 			m.Listeners, m.Internal = Listeners(resource.Root), ReadInternalSecurity(ctx, resource.Root, m.Object.Namespace, around)
 			m.addNodes(ctx, around)
 		default:
@@ -128,10 +105,10 @@ func (m *Model) addComponent(row componentRow) {
 		settings = settings.Get(row.field)
 	}
 	if settings == nil || settings.Kind != document.Mapping ||
-		row.component == EntityOperator && settings.Get("topicOperator") == nil && settings.Get("userOperator") == nil {
+		row.component == operated.EntityOperator && settings.Get("topicOperator") == nil && settings.Get("userOperator") == nil {
 		return
 	}
-	g := &Group{Component: row.component, Workload: m.workload(row.workload, m.name(row.component)), Source: m.Resource}
+	g := &operated.Group{Component: row.component, Workload: m.workload(row.workload, m.name(row.component)), Source: m.Resource}
 	if replicas, _ := settings.Get("replicas").Int(); row.workload == podSet {
 		g.IDs = sequence(replicas)
 	}
@@ -139,76 +116,59 @@ func (m *Model) addComponent(row componentRow) {
 }
 
 // add builds the pod of a group. owner is the resource whose labels the pods inherit.
-func (m *Model) add(g *Group, owner, template *document.Node, labels ...*document.Node) {
-	metadata := []*document.Node{
-		text("name", g.Workload.Name), text("namespace", m.Object.Namespace), m.podLabels(g, owner, template, labels).WithKey("labels"),
-	}
-	if annotations := template.At("metadata", "annotations"); annotations != nil {
-		metadata = append(metadata, annotations.As("annotations"))
-	}
-	var ports []*document.Node
-	for _, port := range m.Ports(g) {
-		ports = append(ports, document.View(text("name", port.Name), number("containerPort", port.Number)))
-	}
-	container := document.View(text("name", string(g.Component)), document.NewSequence(ports...).WithKey("ports"))
-	spec := document.View(text("serviceAccountName", m.name(g.Component)), document.NewSequence(container).WithKey("containers"))
-	g.Pod = document.View(text("apiVersion", "v1"), text("kind", "Pod"), document.View(metadata...).WithKey("metadata"), spec.WithKey("spec"))
-	m.Groups = append(m.Groups, g)
+func (m *Model) add(g *operated.Group, owner, template *document.Node, labels ...*document.Node) {
+	m.Add(g, operated.Template{Labels: m.podLabels(g, owner, template, labels), Annotations: template.At("metadata", "annotations"), Account: m.name(g.Component)}, m.Ports(g))
 }
 
-// Nodes returns the groups of brokers and controllers.
-func (m *Model) Nodes() []*Group { return m.Of(Node) }
-
-// Of returns the groups of one component.
-func (m *Model) Of(component Component) []*Group {
-	return slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return g.Component != component })
-}
-
-// Brokers returns the groups of nodes with the broker role.
-func (m *Model) Brokers() []*Group {
-	return slices.DeleteFunc(m.Nodes(), func(g *Group) bool { return !g.Broker })
-}
-
-// PodName returns the name of the group's pod with that ID.
-func (g *Group) PodName(id int64) string { return fmt.Sprintf("%s-%d", g.Workload.Name, id) }
+// PodName returns the name of a group's pod with that ID.
+func PodName(g *operated.Group, id int64) string { return fmt.Sprintf("%s-%d", g.Workload.Name, id) }
 
 // Subdomain returns the headless Service under which the pods of a group have DNS records.
-func (m *Model) Subdomain(g *Group) string {
-	if g.Component == ZooKeeper {
+func (m *Model) Subdomain(g *operated.Group) string {
+	if g.Component == operated.ZooKeeper {
 		return m.Object.Name + zooKeeperNodesSuffix
 	}
 	return m.Object.Name + headlessSuffix
 }
 
-// Replicas returns the pods of a group of nodes or ZooKeeper servers whose IDs are known.
-func (m *Model) Replicas(g *Group) (all []workload.Replica) {
+// Replicas implements operated.Model.
+func (m *Model) Replicas(g *operated.Group, running []workload.Replica) (all []workload.Replica) {
+	for _, pod := range running {
+		if pod.Hostname == "" {
+			pod.Hostname, pod.Subdomain = pod.Name, m.Subdomain(g)
+		}
+		all = append(all, pod)
+	}
+	if running != nil || g.Assumed {
+		return all
+	}
 	shared := slices.DeleteFunc(slices.Clone(g.Pod.At("metadata", "labels").Entries()), func(label *document.Node) bool {
 		return label.Key == podNameLabel || label.Key == workload.PodNameLabel
 	})
 	for _, id := range g.IDs {
-		name := g.PodName(id)
-		labels := append(slices.Clip(shared), text(podNameLabel, name), text(workload.PodNameLabel, name))
+		name := PodName(g, id)
+		labels := append(slices.Clip(shared), operated.Text(podNameLabel, name), operated.Text(workload.PodNameLabel, name))
 		all = append(all, workload.Replica{Name: name, Hostname: name, Subdomain: m.Subdomain(g), Labels: document.View(labels...)})
 	}
 	return all
 }
 
-// HasPod reports whether a pod of that name can belong to the group.
-func (m *Model) HasPod(g *Group, name string) bool {
+// HasPod implements operated.Model.
+func (m *Model) HasPod(g *operated.Group, name string) bool {
 	switch {
 	case g.Assumed:
-		return strings.HasPrefix(name, m.Object.Name+"-") && !slices.ContainsFunc(m.Groups, func(other *Group) bool {
+		return strings.HasPrefix(name, m.Object.Name+"-") && !slices.ContainsFunc(m.Groups, func(other *operated.Group) bool {
 			return !other.Assumed && workload.IsPodOf(name, other.Workload.Name)
 		})
 	case len(g.IDs) == 0:
 		return workload.IsPodOf(name, g.Workload.Name)
 	default:
-		return slices.ContainsFunc(g.IDs, func(id int64) bool { return g.PodName(id) == name })
+		return slices.ContainsFunc(g.IDs, func(id int64) bool { return PodName(g, id) == name })
 	}
 }
 
 // name is the name of a component's service account, and its label strimzi.io/name.
-func (m *Model) name(component Component) string {
+func (m *Model) name(component operated.Component) string {
 	at := slices.IndexFunc(components, func(row componentRow) bool { return row.component == component })
 	return m.Object.Name + components[at].suffix
 }
@@ -224,9 +184,3 @@ func (m *Model) workload(kind, name string) verdict.Object {
 func (m *Model) spec(path ...string) *document.Node { return m.Resource.Root.Get("spec").At(path...) }
 
 func (m *Model) usesZooKeeper() bool { return len(m.spec("zookeeper").Entries()) > 0 }
-
-func text(key, value string) *document.Node { return document.NewString(value).WithKey(key) }
-
-func number(key string, value int) *document.Node {
-	return document.NewNumber(int64(value)).WithKey(key)
-}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/sluice-dev/sluice/facts/factstest"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -40,7 +41,7 @@ func describe(t *testing.T, kind, spec, context string) (*strimzi.Model, surroun
 	return strimzi.Describe(t.Context(), surroundings.Object{Root: resource.Root}, "bus", around), around
 }
 
-func addresses(targets []strimzi.Target) string {
+func addresses(targets []operated.Target) string {
 	var all []string
 	for _, to := range targets {
 		all = append(all, fmt.Sprintf("%s:%d", strings.TrimSuffix(to.Host, ".bus.svc"), to.Port))
@@ -144,13 +145,13 @@ func TestAdvertisedAddresses(t *testing.T) {
 		`type: nodeport, configuration: {advertisedPortTemplate: "1", brokers: [{broker: 0, advertisedHost: a}, {broker: 4, advertisedHost: b, advertisedPort: 2}]}`: "b:2",
 	} {
 		m, _ := describe(t, "Kafka", `{kafka: {listeners: [{name: edge, port: 9094, `+listener+`}]}}`, twoPools)
-		if got := m.Advertised(m.Groups[0], m.Listeners[0]); got != want {
+		if got := m.Advertised(m.Groups[0], listenerPort(m), nil); got != want {
 			t.Errorf("%s: advertises %q, want %q", listener, got, want)
 		}
 	}
 	for _, template := range []string{"9000 / 2", "os.Exit(1)", "((", "70000", "{podName}"} {
 		m, _ := describe(t, "Kafka", `{kafka: {listeners: [{name: edge, port: 9094, type: cluster-ip, configuration: {advertisedPortTemplate: "`+template+`"}}]}}`, twoPools)
-		if _, port, _ := strings.Cut(m.Advertised(m.Groups[0], m.Listeners[0]), ":"); strings.ContainsAny(port, "0123456789") {
+		if _, port, _ := strings.Cut(m.Advertised(m.Groups[0], listenerPort(m), nil), ":"); strings.ContainsAny(port, "0123456789") {
 			t.Errorf("%s gives port %s", template, port)
 		}
 	}
@@ -182,4 +183,10 @@ func TestWhichResourcesAnOperatorManages(t *testing.T) {
 			t.Errorf("with %s it manages the resource: %t", env, got)
 		}
 	}
+}
+
+// listenerPort returns the port of the last listener.
+func listenerPort(m *strimzi.Model) *operated.Port {
+	ports := m.Ports(m.Groups[0])
+	return &ports[len(ports)-1]
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -32,23 +33,23 @@ func (m *Model) NetworkPolicies(ctx context.Context, around surroundings.Surroun
 	}) {
 		return nil
 	}
-	operator := document.View(selectorOf("podSelector", text(kindLabel, OperatorLabels[kindLabel])), document.View().WithKey("namespaceSelector"))
-	pods := func(component Component) *document.Node {
-		return document.View(selectorOf("podSelector", text(NameLabel, m.name(component))))
+	operator := document.View(selectorOf("podSelector", operated.Text(kindLabel, OperatorLabels[kindLabel])), document.View().WithKey("namespaceSelector"))
+	pods := func(component operated.Component) *document.Node {
+		return document.View(selectorOf("podSelector", operated.Text(NameLabel, m.name(component))))
 	}
 	rules := []*document.Node{
-		ingressRule(ControlPlanePort, pods(Node), operator),
-		ingressRule(ReplicationPort, operator, pods(Node), pods(EntityOperator), pods(Exporter), pods(CruiseControl)),
+		ingressRule(ControlPlanePort, pods(operated.Node), operator),
+		ingressRule(ReplicationPort, operator, pods(operated.Node), pods(operated.EntityOperator), pods(Exporter), pods(operated.CruiseControl)),
 		ingressRule(AgentPort, operator),
 	}
 	for _, l := range m.Listeners {
 		rules = append(rules, ingressRule(l.Port, l.Node.Get("networkPolicyPeers").Items()...))
 	}
-	all = append(all, m.networkPolicy(Node, rules...))
-	if len(m.Of(ZooKeeper)) > 0 {
-		all = append(all, m.networkPolicy(ZooKeeper,
-			ingressRule(followerPort, pods(ZooKeeper)), ingressRule(electionPort, pods(ZooKeeper)),
-			ingressRule(zooKeeperPort, pods(Node), pods(ZooKeeper), pods(EntityOperator), operator)))
+	all = append(all, m.networkPolicy(operated.Node, rules...))
+	if len(m.Of(operated.ZooKeeper)) > 0 {
+		all = append(all, m.networkPolicy(operated.ZooKeeper,
+			ingressRule(followerPort, pods(operated.ZooKeeper)), ingressRule(electionPort, pods(operated.ZooKeeper)),
+			ingressRule(zooKeeperPort, pods(operated.Node), pods(operated.ZooKeeper), pods(operated.EntityOperator), operator)))
 	}
 	return all
 }
@@ -63,12 +64,12 @@ func listOf(key string, items ...*document.Node) *document.Node {
 }
 
 func ingressRule(port int, peers ...*document.Node) *document.Node {
-	return document.View(listOf("ports", document.View(number("port", port))), listOf("from", peers...))
+	return document.View(listOf("ports", document.View(operated.Number("port", port))), listOf("from", peers...))
 }
 
-func (m *Model) networkPolicy(component Component, rules ...*document.Node) surroundings.Object {
-	metadata := document.View(text("name", m.Object.Name+"-network-policy-"+string(component)), text("namespace", m.Object.Namespace),
-		document.View(text(InferredAnnotation, inference)).WithKey("annotations"))
+func (m *Model) networkPolicy(component operated.Component, rules ...*document.Node) surroundings.Object {
+	metadata := document.View(operated.Text("name", m.Object.Name+"-network-policy-"+string(component)), operated.Text("namespace", m.Object.Namespace),
+		document.View(operated.Text(InferredAnnotation, inference)).WithKey("annotations"))
 	spec := document.View(selectorOf("podSelector", m.Selector(component).Entries()...), listOf("ingress", rules...))
-	return surroundings.Object{Root: document.View(text("apiVersion", "networking.k8s.io/v1"), text("kind", "NetworkPolicy"), metadata.WithKey("metadata"), spec.WithKey("spec"))}
+	return surroundings.Object{Root: document.View(operated.Text("apiVersion", "networking.k8s.io/v1"), operated.Text("kind", "NetworkPolicy"), metadata.WithKey("metadata"), spec.WithKey("spec"))}
 }

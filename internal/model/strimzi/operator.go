@@ -68,7 +68,7 @@ func (o *Operator) Watches(namespace string) bool {
 func (o *Operator) Manages(resource *document.Node, namespace string) bool {
 	value, known := o.variable("STRIMZI_CUSTOM_RESOURCE_SELECTOR")
 	selector, err := labels.Parse(value)
-	return known && err == nil && o.Watches(namespace) && selector.Matches(labels.Set(surroundings.Labels(resource.At("metadata", "labels"))))
+	return slices.Contains(Kinds, surroundings.KindOf(resource)) && known && err == nil && o.Watches(namespace) && selector.Matches(labels.Set(surroundings.Labels(resource.At("metadata", "labels"))))
 }
 
 // variable resolves an environment variable of the operator. Its own manifests use the pod's

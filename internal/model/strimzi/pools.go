@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -36,15 +37,15 @@ func (m *Model) addNodes(ctx context.Context, around surroundings.Surroundings) 
 	pools := Pools(ctx, around, m.Object.Namespace, m.Object.Name)
 	m.Settled = true
 	if replicas, set := m.spec("kafka", "replicas").Int(); set && len(pools) == 0 && m.usesZooKeeper() {
-		m.addNodeGroup(&Group{Broker: true, IDs: sequence(replicas)}, m.Resource)
+		m.addNodeGroup(&operated.Group{Broker: true, IDs: sequence(replicas)}, m.Resource)
 		return
 	}
 	m.addPools(pools)
 	// Files may leave out pools, but a working cluster has both roles.
-	missing := &Group{
+	missing := &operated.Group{
 		Assumed:    true,
-		Broker:     !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Broker }),
-		Controller: !m.usesZooKeeper() && !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Controller }),
+		Broker:     !slices.ContainsFunc(m.Groups, func(g *operated.Group) bool { return g.Broker }),
+		Controller: !m.usesZooKeeper() && !slices.ContainsFunc(m.Groups, func(g *operated.Group) bool { return g.Controller }),
 	}
 	if replicas, _ := m.spec("kafka", "replicas").Int(); len(pools) == 0 {
 		missing.IDs = sequence(replicas)
@@ -76,21 +77,21 @@ func (m *Model) addPools(pools []surroundings.Object) {
 		for int64(len(ids)) < replicas && len(taken) < maxNodes {
 			ids = append(ids, taken.next(wanted))
 		}
-		group := &Group{Pool: workload.Identify(pool.Root).Name, Broker: HasRole(pool.Root, "broker"), Controller: HasRole(pool.Root, "controller"), IDs: ids}
+		group := &operated.Group{Pool: workload.Identify(pool.Root).Name, Broker: HasRole(pool.Root, "broker"), Controller: HasRole(pool.Root, "controller"), IDs: ids}
 		m.addNodeGroup(group, pool)
 	}
 }
 
 // addNodeGroup completes a group of nodes. owner is its pool, or the Kafka resource. A pool's pod
 // template replaces that of the Kafka resource as a whole.
-func (m *Model) addNodeGroup(g *Group, owner surroundings.Object) {
-	g.Component, g.Source = Node, m.Resource
-	g.Workload = m.workload(podSet, m.name(Node))
+func (m *Model) addNodeGroup(g *operated.Group, owner surroundings.Object) {
+	g.Component, g.Source = operated.Node, m.Resource
+	g.Workload = m.workload(podSet, m.name(operated.Node))
 	template := m.spec("kafka", "template", "pod")
-	labels := []*document.Node{text(brokerLabel, strconv.FormatBool(g.Broker)), text(controllerLabel, strconv.FormatBool(g.Controller))}
+	labels := []*document.Node{operated.Text(brokerLabel, strconv.FormatBool(g.Broker)), operated.Text(controllerLabel, strconv.FormatBool(g.Controller))}
 	if g.Pool != "" {
 		g.Workload.Name = m.Object.Name + "-" + g.Pool
-		labels = append(labels, text(poolLabel, g.Pool))
+		labels = append(labels, operated.Text(poolLabel, g.Pool))
 		if own := owner.Root.At("spec", "template", "pod"); own != nil && own.Kind != document.Null {
 			template, g.Source = own, owner
 		}

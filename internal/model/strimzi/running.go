@@ -5,14 +5,13 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Adopt returns the group of a pod that the operator has created for the resource, or nil for any
-// other pod. The group has the pod's own metadata and roles: they differ from the resource's until
-// the operator has restarted it. in is the pod, or the workload that holds it.
-func (m *Model) Adopt(in surroundings.Object, pod *document.Node, namespace string) *Group {
+// Adopt implements operated.Model.
+func (m *Model) Adopt(in surroundings.Object, pod *document.Node, namespace string) *operated.Group {
 	labels := pod.At("metadata", "labels")
 	if namespace != m.Object.Namespace || ClusterOf(pod) != m.Object.Name {
 		return nil
@@ -24,8 +23,8 @@ func (m *Model) Adopt(in surroundings.Object, pod *document.Node, namespace stri
 		return nil
 	}
 	row := components[at]
-	g := &Group{Component: row.component, Workload: m.workload(row.workload, m.name(row.component)), Pod: pod, Source: in}
-	if g.Component == Node {
+	g := &operated.Group{Component: row.component, Workload: m.workload(row.workload, m.name(row.component)), Pod: pod, Source: in}
+	if g.Component == operated.Node {
 		// Nodes from before the role labels are brokers.
 		g.Pool, g.Broker, g.Controller = labels.Get(poolLabel).Text(), labels.Get(brokerLabel).Text() != "false", labels.Get(controllerLabel).Text() == "true"
 		name := workload.Identify(pod).Name
@@ -42,16 +41,15 @@ func (m *Model) Adopt(in surroundings.Object, pod *document.Node, namespace stri
 	return g
 }
 
-func (m *Model) group(name string) *Group {
-	if at := slices.IndexFunc(m.Groups, func(g *Group) bool { return !g.Assumed && g.Workload.Name == name }); at >= 0 {
+func (m *Model) group(name string) *operated.Group {
+	if at := slices.IndexFunc(m.Groups, func(g *operated.Group) bool { return !g.Assumed && g.Workload.Name == name }); at >= 0 {
 		return m.Groups[at]
 	}
 	return nil
 }
 
-// WithRunning returns the model with adopted groups in place of the predicted ones that they cover.
-// If all is true there are no other pods, and no predicted group is left.
-func (m *Model) WithRunning(adopted []*Group, all bool) *Model {
+// WithRunning implements operated.Model.
+func (m *Model) WithRunning(adopted []*operated.Group, all bool) operated.Model {
 	running := *m
 	running.Groups = nil
 	for _, g := range m.Groups {

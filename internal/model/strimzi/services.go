@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -27,53 +28,47 @@ const (
 	zooKeeperClientSuffix, zooKeeperNodesSuffix = "-zookeeper-client", "-zookeeper-nodes"
 )
 
-// Port is a port on which Kafka, its agent or ZooKeeper listens.
-type Port struct {
-	// Name is the port's name in the container and in Services.
-	Name   string
-	Number int
-	// Listener is the name of the Kafka listener; empty for other ports.
-	Listener string
-	TLS      bool
-	// Declared is nil for a port that Strimzi opens by itself.
-	Declared *Listener
-}
-
 // Ports returns the ports of a group of nodes or of ZooKeeper servers, and none for other groups.
 //
 // Sources: KafkaCluster.java, and ZookeeperCluster.java of release 0.45, of
 // strimzi/strimzi-kafka-operator.
-func (m *Model) Ports(g *Group) (all []Port) {
-	if g.Component == ZooKeeper {
-		return []Port{
-			{Name: "tcp-clients", Number: zooKeeperPort, TLS: true},
-			{Name: "tcp-clustering", Number: followerPort, TLS: true},
-			{Name: "tcp-election", Number: electionPort, TLS: true},
-		}
+func (m *Model) Ports(g *operated.Group) (all []operated.Port) {
+	own := func(name string, number int, listener string, tls mesh.Answer) {
+		all = append(all, operated.Port{Name: name, Number: number, Listener: listener, TLS: tls, Reserved: true, Internal: true, Inside: true})
 	}
-	if g.Component != Node {
-		return nil
+	if g.Component == operated.ZooKeeper {
+		own("tcp-clients", zooKeeperPort, "", mesh.Yes)
+		own("tcp-clustering", followerPort, "", mesh.Yes)
+		own("tcp-election", electionPort, "", mesh.Yes)
 	}
-	tls := m.Internal.TLS == mesh.Yes
+	if g.Component != operated.Node {
+		return all
+	}
 	// With ZooKeeper, one of the brokers is the controller.
 	if g.Controller || m.usesZooKeeper() {
-		all = append(all, Port{Name: "tcp-ctrlplane", Number: ControlPlanePort, Listener: "CONTROLPLANE", TLS: tls})
+		own("tcp-ctrlplane", ControlPlanePort, "CONTROLPLANE", m.Internal.TLS)
 	}
 	if g.Broker {
-		all = append(all, Port{Name: "tcp-replication", Number: ReplicationPort, Listener: "REPLICATION", TLS: tls})
+		own("tcp-replication", ReplicationPort, "REPLICATION", m.Internal.TLS)
 	}
-	all = append(all, Port{Name: "tcp-kafkaagent", Number: AgentPort, TLS: tls})
-	for i := range m.Listeners {
-		if l := &m.Listeners[i]; g.Broker {
-			all = append(all, Port{Name: l.portName(), Number: l.Port, Listener: l.Name, TLS: l.TLS(), Declared: l})
+	own("tcp-kafkaagent", AgentPort, "", m.Internal.TLS)
+	for _, l := range m.Listeners {
+		if g.Broker {
+			all = append(all, operated.Port{
+				Name: l.portName(), Number: l.Port, Listener: l.Name, TLS: mesh.AnswerOf(l.TLS()), Declared: l.Node,
+				Inside: l.InCluster() && len(l.AdvertisedHosts()) == 0, Exposure: l.Exposure(),
+			})
 		}
 	}
 	return all
 }
 
-// AllPorts returns the ports that any pod of a component has.
-func (m *Model) AllPorts(component Component) []Port {
-	return m.Ports(&Group{Component: component, Broker: true, Controller: true})
+// listenerOn returns the listener of a port. Strimzi's own ports behave like internal listeners.
+func listenerOn(port *operated.Port) Listener {
+	if port.Declared == nil {
+		return Listener{Type: "internal", Port: port.Number}
+	}
+	return Listener{port.Declared, port.Listener, port.Declared.Get("type").Text(), port.Number}
 }
 
 // Services returns the Services that select all brokers, all nodes or all ZooKeeper servers.
@@ -81,26 +76,26 @@ func (m *Model) Services() (all []surroundings.Object) {
 	if len(m.Nodes()) == 0 {
 		return nil
 	}
-	name, ports := m.Object.Name, m.AllPorts(Node)
+	name, ports := m.Object.Name, operated.AllPorts(m, operated.Node)
 	brokers := func() *document.Node {
-		return document.View(append(m.Selector(Node).Entries(), text(brokerLabel, "true"))...)
+		return document.View(append(m.Selector(operated.Node).Entries(), operated.Text(brokerLabel, "true"))...)
 	}
-	shared := slices.DeleteFunc(slices.Clone(ports), func(port Port) bool { return port.Declared != nil && !port.Declared.Internal() })
-	bootstrap := slices.DeleteFunc(slices.Clone(shared), func(port Port) bool { return port.Declared == nil && port.Number != ReplicationPort })
+	shared := slices.DeleteFunc(slices.Clone(ports), func(port operated.Port) bool { return !listenerOn(&port).Internal() })
+	bootstrap := slices.DeleteFunc(slices.Clone(shared), func(port operated.Port) bool { return port.Declared == nil && port.Number != ReplicationPort })
 	all = append(all,
-		m.service(name+bootstrapSuffix, m.serviceLabels("bootstrapService", nil), brokers(), false, bootstrap...),
-		m.service(name+headlessSuffix, m.serviceLabels("brokersService", nil), m.Selector(Node), true, shared...))
+		m.Service(name+bootstrapSuffix, m.serviceLabels("bootstrapService", nil), brokers(), false, bootstrap...),
+		m.Service(name+headlessSuffix, m.serviceLabels("brokersService", nil), m.Selector(operated.Node), true, shared...))
 	for _, port := range ports {
-		if l := port.Declared; l != nil && !l.Internal() {
+		if l := listenerOn(&port); !l.Internal() {
 			labels := m.serviceLabels("externalBootstrapService", l.Node.At("configuration", "bootstrap", "labels"))
-			all = append(all, m.service(l.Bootstrap(name), labels, brokers(), false, port))
+			all = append(all, m.Service(l.Bootstrap(name), labels, brokers(), false, port))
 		}
 	}
-	if len(m.Of(ZooKeeper)) > 0 {
-		ports := m.AllPorts(ZooKeeper)
+	if len(m.Of(operated.ZooKeeper)) > 0 {
+		ports := operated.AllPorts(m, operated.ZooKeeper)
 		all = append(all,
-			m.service(name+zooKeeperClientSuffix, m.serviceLabels("", nil), m.Selector(ZooKeeper), false, ports[0]),
-			m.service(name+zooKeeperNodesSuffix, m.serviceLabels("", nil), m.Selector(ZooKeeper), true, ports...))
+			m.Service(name+zooKeeperClientSuffix, m.serviceLabels("", nil), m.Selector(operated.ZooKeeper), false, ports[0]),
+			m.Service(name+zooKeeperNodesSuffix, m.serviceLabels("", nil), m.Selector(operated.ZooKeeper), true, ports...))
 	}
 	return all
 }
@@ -109,36 +104,16 @@ func (m *Model) Services() (all []surroundings.Object) {
 func (m *Model) BrokerServices() (all []surroundings.Object) {
 	for _, g := range m.Brokers() {
 		for _, port := range m.Ports(g) {
-			if port.Declared == nil || port.Declared.Internal() {
+			l := listenerOn(&port)
+			if l.Internal() {
 				continue
 			}
 			for _, id := range g.IDs {
-				selector := document.View(append(m.Selector(Node).Entries(), text(podNameLabel, g.PodName(id)))...)
-				configured := port.Declared.ServiceConfig(g.PodName(id)).Get("labels")
-				all = append(all, m.service(port.Declared.BrokerService(g, id), m.serviceLabels("perPodService", configured), selector, false, port))
+				selector := document.View(append(m.Selector(operated.Node).Entries(), operated.Text(podNameLabel, PodName(g, id)))...)
+				configured := l.ServiceConfig(PodName(g, id)).Get("labels")
+				all = append(all, m.Service(l.BrokerService(g, id), m.serviceLabels("perPodService", configured), selector, false, port))
 			}
 		}
 	}
 	return all
-}
-
-func (m *Model) service(name string, labels, selector *document.Node, headless bool, ports ...Port) surroundings.Object {
-	var items []*document.Node
-	for _, port := range ports {
-		items = append(items, document.View(text("name", port.Name), number("port", port.Number), number("targetPort", port.Number), text("protocol", "TCP")))
-	}
-	spec := []*document.Node{selector.WithKey("selector"), document.NewSequence(items...).WithKey("ports")}
-	if headless {
-		spec = append(spec, text("clusterIP", "None"), document.NewBool(true).WithKey("publishNotReadyAddresses"))
-	}
-	metadata := document.View(text("name", name), text("namespace", m.Object.Namespace), labels.WithKey("labels"))
-	return surroundings.Object{Root: document.View(text("apiVersion", "v1"), text("kind", "Service"), metadata.WithKey("metadata"), document.View(spec...).WithKey("spec"))}
-}
-
-// host returns the DNS name of one of the resource's Services.
-func (m *Model) host(service string) string {
-	if m.Object.Namespace == "" {
-		return service
-	}
-	return service + "." + m.Object.Namespace + ".svc"
 }

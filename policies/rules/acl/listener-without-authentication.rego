@@ -7,7 +7,7 @@ package sluice.acl
 # custom:
 #   rule: acl/listener-without-authentication
 #   severity: warning
-#   subjects: [strimzi-listener]
+#   subjects: [strimzi-listener, koperator-listener]
 #   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
@@ -19,7 +19,7 @@ package sluice.acl
 #     Add authentication to the listener: mesh identity, or scram-sha-512, which is enough inside
 #     the mesh because the sidecars encrypt. On a running cluster, write the clients' ACLs first.
 #     Or remove the listener. The finding is expected in phase plaintext of a migration.
-#   versions: All Strimzi versions.
+#   versions: All versions of Strimzi and Koperator.
 #   source: https://strimzi.io/docs/operators/latest/configuring.html#type-GenericKafkaListener-reference
 findings contains {
 	"rule": "acl/listener-without-authentication",

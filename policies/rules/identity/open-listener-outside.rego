@@ -8,7 +8,7 @@ package sluice.identity
 # custom:
 #   rule: identity/open-listener-outside
 #   severity: warning
-#   subjects: [broker, strimzi-listener]
+#   subjects: [broker, strimzi-listener, koperator-listener]
 #   modes: [sidecar, ambient, none]
 #   about: [open_listener_refuses, open_listener]
 #   symptom: |
@@ -16,7 +16,7 @@ package sluice.identity
 #   signs:
 #     - '"principal":"User:ANONYMOUS","listener":"EXTERNAL'
 #   cause: |
-#     A NodePort or LoadBalancer Service, a hostPort, or the type of a Strimzi listener exposes
+#     A NodePort or LoadBalancer Service, a hostPort, or an operator's external listener exposes
 #     the port. The listener uses plaintext, or TLS without ssl.client.auth=required, which
 #     encrypts traffic but accepts any client. If the mesh requires mTLS on the port, or the
 #     listener uses mesh identity, external clients cannot connect at all. The log line is from

@@ -27,8 +27,9 @@ package sluice.mesh
 #     0.49), and to the agent of a node that is not ready on 8443. Without them it restarts no
 #     pod, so changes are not applied and certificates expire. It also calls the REST APIs of
 #     Connect and MirrorMaker 2 (8083) and of Cruise Control (9090). The Topic and User Operators
-#     use 9091. Koperator uses the inter-broker listener, and Pravega's operator uses ZooKeeper's
-#     client port. A sidecar does not accept Kafka's own TLS in place of the mesh's mTLS.
+#     use 9091. Koperator uses the inter-broker listener, each node's metrics port (9020) and
+#     Cruise Control (8090). Pravega's operator uses ZooKeeper's client port.
+#     A sidecar does not accept Kafka's own TLS in place of the mesh's mTLS.
 #   fix: |
 #     If an AuthorizationPolicy blocks the operator, allow its service account. If STRICT mTLS
 #     does, restart the operator with a sidecar, or set portLevelMtls to PERMISSIVE in a
@@ -71,7 +72,7 @@ findings contains {
 	"fact": "because",
 	"severity": "info",
 	"message": input.because,
-	"advice": "pass the Cluster Operator's Deployment and its Namespace with --context-file",
+	"advice": "pass the operator's Deployment and its Namespace with --context-file",
 } if {
 	input.depends_on == "operator"
 }

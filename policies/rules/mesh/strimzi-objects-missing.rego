@@ -32,5 +32,6 @@ findings contains {
 	"message": sprintf("%s %s is missing, and Strimzi does not create it", [input.companion_kind, input.companion]),
 	"fix": {"set": false},
 } if {
+	input.subject == "strimzi-companion"
 	input.lacks_companion == true
 }

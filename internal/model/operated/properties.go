@@ -1,4 +1,4 @@
-package operator
+package operated
 
 import (
 	"maps"
@@ -6,7 +6,6 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -37,15 +36,7 @@ func Setting(field *document.Node, value string) workload.Setting {
 	return workload.Setting{Value: value, Known: !strings.Contains(value, "${"), Place: script.At(field), Source: script.FromFile}
 }
 
-// fieldValue returns the value of a scalar field, which may be nil.
-func fieldValue(field *document.Node) broker.Value {
-	if field == nil {
-		return broker.Value{}
-	}
-	return broker.ValueOf(Setting(field, script.Scalar(field)))
-}
-
-// versionOf returns the Kafka version that the tag of a distribution's image shows, or "".
-func versionOf(distribution string, image *document.Node) string {
+// VersionOf returns the Kafka version that the tag of a distribution's image shows, or "".
+func VersionOf(distribution string, image *document.Node) string {
 	return catalogue.BuiltIn().Row(distribution).Version.Of(catalogue.ParseReference(image.Text()).Tag)
 }

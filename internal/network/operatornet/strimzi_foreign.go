@@ -1,10 +1,11 @@
-package strimzinet
+package operatornet
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -14,15 +15,20 @@ import (
 // RejectForeign fails a connection to one of Strimzi's internal ports from a client that is not a
 // Strimzi component. The answer is unknown if the client mounts one of the cluster's certificates.
 // failed is the hop that failed so far, or nil.
-func RejectForeign(m *strimzi.Model, client *links.Client, c *links.Connection, failed *links.Hop) {
-	own := slices.ContainsFunc(slices.Concat(m.AllPorts(strimzi.Node), m.AllPorts(strimzi.ZooKeeper)), func(port strimzi.Port) bool {
-		return port.Number == c.Port && port.Declared == nil
+func RejectForeign(model operated.Model, client *links.Client, c *links.Connection, failed *links.Hop) {
+	m, ok := model.(*strimzi.Model)
+	if !ok {
+		return
+	}
+	own := slices.ContainsFunc(slices.Concat(operated.AllPorts(m, operated.Node), operated.AllPorts(m, operated.ZooKeeper)), func(port operated.Port) bool {
+		return port.Number == c.Port && port.Reserved
 	})
 	if !own || slices.ContainsFunc(m.Listeners, func(l strimzi.Listener) bool { return l.Port == c.Port }) || c.Server.Unknown != "" {
 		return
 	}
 	reserved, fix := fmt.Sprintf("Strimzi reserves port %d for its own components", c.Port), "connect to a port from spec.kafka.listeners of Kafka "+m.Object.Name
-	switch guarded := m.Unguarded() == nil; {
+	unguarded, _ := m.Unguarded()
+	switch guarded := unguarded == nil; {
 	case !guarded && failed != nil:
 		c.Fix = fix // removing the obstacle would make the client a super user
 		return

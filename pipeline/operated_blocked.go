@@ -5,50 +5,53 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/facts/objects"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operated"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// addBlockedStrimzi reports Strimzi's internal connections that fail, or that a visible policy may
+// addBlockedOperated reports operators' internal connections that fail, or that a visible policy may
 // block.
-func (n *Network) addBlockedStrimzi(ctx context.Context, all *blockedCollector) {
+func (n *Network) addBlockedOperated(ctx context.Context, all *blockedCollector) {
 	for _, member := range n.Members {
-		for i := range member.strimziLinks() {
-			if found := n.blockedLink(ctx, member, &member.strimziLinks()[i]); found != nil {
-				n.report(ctx, all, member, &member.strimziLinks()[i], found)
+		for i := range member.operatedLinks() {
+			if found := n.blockedLink(ctx, member, &member.operatedLinks()[i]); found != nil {
+				n.report(ctx, all, member, &member.operatedLinks()[i], found)
 			}
 		}
 	}
 	for _, m := range n.managed {
-		if m.operated {
+		if m.hasOperator {
 			continue
 		}
 		// The stand-in is in the nodes' mode and has any identity, so a policy that denies it denies every operator.
-		standIn := &Member{End: &links.End{Object: verdict.Object{Name: "the Cluster Operator"}, Proxy: mesh.Membership{Answer: mesh.Yes}}, kind: objects.OperatorClient}
+		standIn := &Member{End: &links.End{Object: verdict.Object{Name: m.Terms.Manager}, Proxy: mesh.Membership{Answer: mesh.Yes}}, kind: objects.OperatorClient}
 		if slices.ContainsFunc(n.servers, func(s *links.Server) bool { return s.Object == m.Object && s.Proxy.Mode() == mesh.AmbientMode }) {
 			standIn.Proxy = standIn.Proxy.As(mesh.AmbientMode)
 		}
-		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), strimzi.OperatorPorts)
-		for i := range standIn.strimziLinks() {
-			if found := n.blockedStandIn(ctx, standIn, &standIn.strimziLinks()[i]); found != nil {
-				n.report(ctx, all, standIn, &standIn.strimziLinks()[i], found)
+		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), m.model.OperatorPorts)
+		for i := range standIn.operatedLinks() {
+			if found := n.blockedStandIn(ctx, standIn, &standIn.operatedLinks()[i]); found != nil {
+				n.report(ctx, all, standIn, &standIn.operatedLinks()[i], found)
 			}
 		}
 	}
 }
 
-func (n *Network) blockedLink(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
+func (n *Network) blockedLink(ctx context.Context, from *Member, d *operatedLink) *objects.Connection {
 	one := n.follow(ctx, n.failures, from, d.Address)
 	switch hop := reportableHop(from, one); {
 	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.underReview && from.Proxy.Mode() == mesh.NoMesh &&
-		strimzi.ReadOperator(from.In, "") != nil && len(d.of.StrictTargets(ctx, n.pipeline.surroundings)) > 0:
+		operator.ManagerIn(from.In, "") != nil && len(operated.StrictTargets(ctx, d.of.model, n.pipeline.surroundings)) > 0:
 		return nil // the rule finds it in the operator's own facts
+	case hop != nil && objects.Ending(one) == nil && one.Protocol == links.OtherProtocol:
+		return nil // protocol detection works for HTTP
 	case hop != nil:
 		return &objects.Connection{Connection: one}
-	case from.Sidecar() == mesh.Unknown && strimzi.ReadOperator(from.In, "") != nil:
+	case from.Sidecar() == mesh.Unknown && operator.ManagerIn(from.In, "") != nil:
 		return n.withoutSidecar(ctx, from, d)
 	case from.Sidecar() == mesh.Unknown && from.kind == objects.NodeClient:
 		return n.withSidecars(ctx, from, d)
@@ -61,7 +64,7 @@ func (n *Network) blockedLink(ctx context.Context, from *Member, d *strimziLink)
 	return nil
 }
 
-func (n *Network) blockedStandIn(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
+func (n *Network) blockedStandIn(ctx context.Context, from *Member, d *operatedLink) *objects.Connection {
 	one := n.follow(ctx, n.whole, from, d.Address)
 	at := slices.IndexFunc(one.Hops, func(hop links.Hop) bool { return surroundings.KindOf(hop.In.Root) == surroundings.AuthorizationPolicy })
 	switch {
@@ -78,7 +81,7 @@ func (n *Network) blockedStandIn(ctx context.Context, from *Member, d *strimziLi
 }
 
 // withoutSidecar reports STRICT mTLS on a port of an operator that may have no sidecar.
-func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
+func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *operatedLink) *objects.Connection {
 	outside, end := *from, *from.End
 	outside.End, end.Proxy = &end, mesh.Membership{Answer: mesh.No}
 	one := n.follow(ctx, n.failures, &outside, d.Address)
@@ -93,7 +96,7 @@ func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *strimziLi
 }
 
 // withSidecars reports a policy that blocks nodes which may have sidecars.
-func (n *Network) withSidecars(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
+func (n *Network) withSidecars(ctx context.Context, from *Member, d *operatedLink) *objects.Connection {
 	injected := func(end links.End) *links.End {
 		if end.Sidecar() == mesh.Unknown {
 			end.Proxy.Answer = mesh.Yes
@@ -117,10 +120,10 @@ func (n *Network) withSidecars(ctx context.Context, from *Member, d *strimziLink
 }
 
 // report attaches a finding to the first object under review that it concerns: the operator's own
-// workload, the Strimzi resource, a pod or node pool at either end, or a policy that decides.
-func (n *Network) report(ctx context.Context, all *blockedCollector, from *Member, d *strimziLink, found *objects.Connection) {
+// workload, the resource, a pod or node pool at either end, or a policy that decides.
+func (n *Network) report(ctx context.Context, all *blockedCollector, from *Member, d *operatedLink, found *objects.Connection) {
 	homes := []verdict.Object{d.of.Object, from.Object}
-	if strimzi.ReadOperator(from.In, "") != nil {
+	if operator.ManagerIn(from.In, "") != nil {
 		slices.Reverse(homes)
 	}
 	hop := found.Hop()

@@ -1,4 +1,4 @@
-package strimzinet
+package operatornet
 
 import (
 	"context"
@@ -7,7 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operated"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -15,14 +16,18 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Fix returns a fix for one of Strimzi's own connections that takes effect without restarting a
+// Fix returns a fix for a connection of an operator or its components that takes effect without restarting a
 // Kafka node, since the operator may be unable to restart one. ports are all that the client needs:
 // opening only the one that failed leaves the cluster broken. failed is the hop that failed.
-func Fix(ctx context.Context, m *strimzi.Model, c *links.Connection, failed *links.Hop, ports []int, state surroundings.Surroundings) string {
-	if m.Unguarded() != nil && needsMTLS(c, failed) {
+func Fix(ctx context.Context, m operated.Model, c *links.Connection, failed *links.Hop, ports []int, state surroundings.Surroundings) string {
+	if operated.AnyUnguarded(m, ports) && needsMTLS(c, failed) {
 		return KeepClosed(m, "make "+c.From.Object.Name+" use Istio mTLS: run it in the nodes' mode, and remove what makes its traffic bypass the proxies or disables mTLS")
 	}
-	list, selector := PortList(ports), strimzi.NameLabel+"="+c.Server.Pod.At("metadata", "labels", strimzi.NameLabel).Text()
+	var labels []string
+	for _, key := range m.Common().Terms.SelectBy {
+		labels = append(labels, key+"="+c.Server.Pod.At("metadata", "labels", key).Text())
+	}
+	list, selector := PortList(ports), strings.Join(labels, ",")
 	policy := workload.Identify(failed.In.Root).Name
 	domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(c.From.Pod), state)
 	source := "the principal " + domain + "/" + c.From.Account()
@@ -30,7 +35,7 @@ func Fix(ctx context.Context, m *strimzi.Model, c *links.Connection, failed *lin
 	case c.From.Object.Namespace == "":
 		source = "its service account"
 	case c.From.Proxy.Meshed() == mesh.No:
-		source = "any source (it has no sidecar, and Strimzi checks its certificate)"
+		source = "any source (it has no sidecar, and Kafka checks its credentials)"
 	}
 	switch failed.Code {
 	case verdict.LinkHeadlessAmbient:
@@ -45,12 +50,12 @@ func Fix(ctx context.Context, m *strimzi.Model, c *links.Connection, failed *lin
 		if c.From.Proxy.Mode() == mesh.AmbientMode || c.Server.Proxy.Mode() == mesh.AmbientMode {
 			return c.Fix + ", or " + permissive
 		}
-		if c.From.Proxy.Answer == mesh.No && c.From.Pod.At("metadata", "labels", strimzi.ClusterLabel) == nil {
+		if c.From.Proxy.Answer == mesh.No && operator.ClusterOf(c.From.Pod) == "" {
 			return fmt.Sprintf("restart %s with a sidecar, or %s", c.From.Object.Name, permissive)
 		}
 		return permissive
 	case verdict.LinkBypassed, verdict.LinkTLSDisabled:
-		return fmt.Sprintf("set tls.mode DISABLE in portLevelSettings for %s, in the DestinationRules of both Services that select %s; "+
+		return fmt.Sprintf("set tls.mode DISABLE in portLevelSettings for %s, in the DestinationRules of all Services that select %s; "+
 			"if some pods do not bypass their sidecar yet, first make these ports PERMISSIVE", list, selector)
 	default:
 		return c.Fix
@@ -70,8 +75,9 @@ func needsMTLS(c *links.Connection, failed *links.Hop) bool {
 }
 
 // KeepClosed adds to a fix that the unguarded ports of a cluster must not be opened instead.
-func KeepClosed(m *strimzi.Model, fix string) string {
-	return fmt.Sprintf("%s; do not open %s instead, because %s", fix, PortList(m.Unguarded()), m.Internal.Because)
+func KeepClosed(m operated.Model, fix string) string {
+	ports, because := m.Unguarded()
+	return fmt.Sprintf("%s; do not open %s instead, because %s", fix, PortList(ports), because)
 }
 
 // PortList formats ports as in "ports 8443, 9090 and 9091".

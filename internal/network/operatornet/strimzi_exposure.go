@@ -1,4 +1,4 @@
-package strimzinet
+package operatornet
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
@@ -36,14 +37,14 @@ func (e *Exposure) worsen(open mesh.Answer, format string, arguments ...any) {
 func ExposureOf(ctx context.Context, m *strimzi.Model, port int, state surroundings.Surroundings) Exposure {
 	found, whole := Exposure{Open: mesh.No}, surroundings.Whole(state, surroundings.Unknown)
 	for _, g := range m.Nodes() {
-		if !slices.ContainsFunc(m.Ports(g), func(one strimzi.Port) bool { return one.Number == port }) {
+		if !operated.Listens(m, g, port) {
+			continue
+		}
+		if why := Undecided(ctx, m, g, state); why != "" {
+			found.worsen(mesh.Unknown, "%s", why)
 			continue
 		}
 		end := End(ctx, m, g, state)
-		if server := Server(ctx, m, g, end, state); server.Unknown != "" {
-			found.worsen(mesh.Unknown, "%s", server.Unknown)
-			continue
-		}
 		if found.checkMTLS(ctx, end, port, whole); found.Open != mesh.Yes {
 			found.checkPolicies(ctx, m, end, port, state)
 		}
@@ -100,7 +101,7 @@ func (e *Exposure) checkPolicies(ctx context.Context, m *strimzi.Model, nodes *l
 		e.worsen(mesh.Unknown, "no AuthorizationPolicy was read; run sluice check on the resource with the output of sluice context export")
 		return
 	}
-	allowed, operated := ownAccounts(ctx, m, state)
+	allowed, managed := ownAccounts(ctx, m, state)
 	callers := []account{{anyName, anyName}, {cmp.Or(namespace, anyName), anyName}}
 	for _, policy := range slices.Concat(own, root) {
 		callers = appendNamed(callers, policy.Root.At("spec", "rules"), cmp.Or(namespace, anyName))
@@ -116,7 +117,7 @@ func (e *Exposure) checkPolicies(ctx context.Context, m *strimzi.Model, nodes *l
 		case decision.Answer == mesh.No:
 		case caller == account{anyName, anyName}:
 			e.worsen(mesh.Yes, "no enforced AuthorizationPolicy was found that limits it to Strimzi's service accounts")
-		case !operated && strings.Contains(caller.name, "operator") && !strings.Contains(caller.String(), "*") && !strings.HasSuffix(caller.name, "-entity-operator"):
+		case !managed && strings.Contains(caller.name, "operator") && !strings.Contains(caller.String(), "*") && !strings.HasSuffix(caller.name, "-entity-operator"):
 			e.worsen(mesh.Unknown, "it is open to %s, which may be the Cluster Operator; pass its Deployment with --context-file", caller)
 		default:
 			e.worsen(mesh.Yes, "the AuthorizationPolicies admit %s", caller)
@@ -139,18 +140,18 @@ func (a account) end() *links.End {
 	return &links.End{Object: verdict.Object{Namespace: a.namespace, Name: a.String()}, Pod: document.NewMapping(spec.WithKey("spec"))}
 }
 
-// ownAccounts returns the accounts of the cluster's components. operated is true if they include its
+// ownAccounts returns the accounts of the cluster's components. managed is true if they include its
 // Cluster Operator's.
-func ownAccounts(ctx context.Context, m *strimzi.Model, state surroundings.Surroundings) (all []account, operated bool) {
+func ownAccounts(ctx context.Context, m *strimzi.Model, state surroundings.Surroundings) (all []account, managed bool) {
 	for _, name := range m.Accounts() {
 		all = append(all, account{m.Object.Namespace, name})
 	}
-	for _, operator := range strimzi.Operators(ctx, state, m.Object.Namespace) {
-		if operator.Manages(m.Resource.Root, m.Object.Namespace) {
-			all, operated = append(all, account{operator.Namespace, topology.ServiceAccount(operator.Pod)}), true
+	for _, manager := range strimzi.Operators(ctx, state, m.Object.Namespace) {
+		if manager.Manages(m.Resource.Root, m.Object.Namespace) {
+			all, managed = append(all, account{manager.Namespace, topology.ServiceAccount(manager.Pod)}), true
 		}
 	}
-	return all, operated
+	return all, managed
 }
 
 // principalEnd matches as much of /ns/NAMESPACE/sa/NAME as a principal with a wildcard has.
