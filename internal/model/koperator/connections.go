@@ -65,12 +65,23 @@ func (m *Model) brokers(from *operated.Group) []operated.Target {
 	return append([]operated.Target{{Group: each[0].Group, Host: m.Host(m.Bootstrap()), Port: each[0].Port}}, each...)
 }
 
+// maxPeers bounds the connections that are traced from one node to one port.
+const maxPeers = 6
+
 // nodes returns one node of each group that listens on a port. A pod's connection to itself does not
 // pass through its sidecar, so it is left out. from is nil for the operator, which is traced to every
-// running pod; for the others, one pod of a brokerConfigGroup is enough.
+// running pod; for the others, one pod of a template is enough.
 func (m *Model) nodes(from *operated.Group, port int) (all []operated.Target) {
-	pools := map[string]bool{}
-	for _, g := range m.Nodes() {
+	pools, groups := map[string]bool{}, m.Nodes()
+	// Each node starts after itself, so that all of them are reached in spite of maxPeers.
+	next := 1 + slices.IndexFunc(groups, func(g *operated.Group) bool { return from != nil && g.Workload == from.Workload })
+	if next > 0 && len(groups) > maxPeers {
+		groups = slices.Concat(groups[next:], groups[:next])
+	}
+	for _, g := range groups {
+		if next > 0 && len(all) == maxPeers {
+			break
+		}
 		at := slices.IndexFunc(g.IDs, func(id int64) bool { return from == nil || m.pod(id) != from.Workload })
 		if at < 0 || pools[g.Pool] || !operated.Listens(m, g, port) {
 			continue

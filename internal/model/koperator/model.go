@@ -8,6 +8,7 @@ package koperator
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,33 +67,42 @@ func Describe(ctx context.Context, resource surroundings.Object, namespace strin
 	return m
 }
 
-// addNodes adds a group for the nodes of each brokerConfigGroup. A node gets a group of its own if it has
-// a brokerConfig, or if apart is true.
+// addNodes adds a group for all nodes that have the same roles and pod template. If apart is true, each node
+// gets its own.
 func (m *Model) addNodes(apart bool) {
 	shared := map[string]*operated.Group{}
 	nodes := m.spec("brokers").Items()
 	if len(nodes) == 0 {
-		m.addNode(&operated.Group{Broker: true, Controller: m.KRaft()}, 0) // a patch may add them
+		m.addNode(&operated.Group{Broker: true, Controller: m.KRaft()}, 0, m.template(nil)) // a patch may add them
 	}
 	for _, node := range nodes[:min(len(nodes), maxNodes)] {
 		id, _ := node.Get("id").Int()
-		pool, own := node.Get("brokerConfigGroup").Text(), node.Get("brokerConfig")
-		alone := apart || len(own.Entries()) > 0
-		if g := shared[pool]; g != nil && !alone {
-			g.IDs, g.Aliases = append(g.IDs, id), append(g.Aliases, m.pod(id))
+		configs := []*document.Node{node.Get("brokerConfig"), m.spec("brokerConfigGroups", node.Get("brokerConfigGroup").Text())}
+		g := &operated.Group{Broker: !m.KRaft() || hasRole(catalogue.Broker, configs), Controller: m.KRaft() && hasRole(catalogue.Controller, configs)}
+		t := m.template(configs)
+		key := fmt.Sprintf("%t %t %q %s %s", g.Broker, g.Controller, t.Account, t.Labels.AppendJSON(nil), t.Annotations.AppendJSON(nil))
+		if like := shared[key]; like != nil && !apart {
+			like.IDs, like.Aliases = append(like.IDs, id), append(like.Aliases, m.pod(id))
 			continue
 		}
-		configs := []*document.Node{own, m.spec("brokerConfigGroups", pool)}
-		g := &operated.Group{Broker: !m.KRaft() || hasRole(catalogue.Broker, configs), Controller: m.KRaft() && hasRole(catalogue.Controller, configs)}
-		if !alone {
-			g.Pool, shared[pool] = pool, g
-		}
-		m.addNode(g, id, configs...)
+		g.Pool, shared[key] = m.pod(id).Name, g
+		m.addNode(g, id, t)
 	}
 }
 
-// addNode completes a group from its first node. Earlier configs take precedence.
-func (m *Model) addNode(g *operated.Group, id int64, configs ...*document.Node) {
+// template returns what the resource sets in a node's pod. Earlier configs take precedence.
+func (m *Model) template(configs []*document.Node) operated.Template {
+	var labels, annotations []*document.Node
+	var account string
+	for _, config := range configs {
+		labels, annotations = append(labels, config.Get("brokerLabels").Entries()...), append(annotations, config.Get("brokerAnnotations").Entries()...)
+		account = cmp.Or(account, config.Get("serviceAccountName").Text())
+	}
+	return operated.Template{Labels: operated.Merge(labels, m.propagated()), Annotations: operated.Merge(annotations), Account: account}
+}
+
+// addNode completes a group from its first node.
+func (m *Model) addNode(g *operated.Group, id int64, t operated.Template) {
 	g.Component, g.Workload, g.Source, g.IDs, g.MorePorts, g.Dependencies = operated.Node, m.pod(id), m.Resource, []int64{id}, true, m.zooKeeper()
 	own := append(m.Selector(operated.Node).Entries(), operated.Text(idLabel, strconv.FormatInt(id, 10)),
 		operated.Text(brokerLabel, strconv.FormatBool(g.Broker)), operated.Text(controllerLabel, strconv.FormatBool(g.Controller)))
@@ -100,13 +110,8 @@ func (m *Model) addNode(g *operated.Group, id int64, configs ...*document.Node) 
 		roles := map[[2]bool]string{{true, false}: "broker", {false, true}: "controller", {true, true}: "broker_controller"}
 		own = append(own, operated.Text("processRoles", roles[[2]bool{g.Broker, g.Controller}]))
 	}
-	var labels, annotations []*document.Node
-	var account string
-	for _, config := range configs {
-		labels, annotations = append(labels, config.Get("brokerLabels").Entries()...), append(annotations, config.Get("brokerAnnotations").Entries()...)
-		account = cmp.Or(account, config.Get("serviceAccountName").Text())
-	}
-	m.Add(g, operated.Template{Labels: operated.Merge(own, labels, m.propagated()), Annotations: operated.Merge(annotations), Account: account}, m.Ports(g))
+	t.Labels = operated.Merge(own, t.Labels.Entries())
+	m.Add(g, t, m.Ports(g))
 }
 
 // hasRole reports whether a node has a process role. Koperator merges those of a node and its group.

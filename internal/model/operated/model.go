@@ -137,8 +137,8 @@ type Group struct {
 	Pod *document.Node
 	// Source is the object that has the pod template.
 	Source surroundings.Object
-	// Pool, Broker and Controller only apply to nodes. Pool is Strimzi's node pool, or Koperator's
-	// brokerConfigGroup.
+	// Pool, Broker and Controller only apply to nodes. Pool is Strimzi's node pool. Under Koperator it
+	// names the first node with the same template.
 	Pool               string
 	Broker, Controller bool
 	// IDs are the numbers in the pod names; empty if they are not known.
