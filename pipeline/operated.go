@@ -106,6 +106,20 @@ func (n *Network) addManaged(ctx context.Context, m *managed) []surroundings.Obj
 	}
 }
 
+// dependents returns the pods of an operator's resource that connect to servers outside it, such as ZooKeeper.
+func (p *Pipeline) dependents(ctx context.Context, request Request) (all []*Client) {
+	m := operator.Describe(ctx, surroundings.Object{Root: request.Root, Document: request.Document}, request.Namespace, p.surroundings)
+	if m == nil {
+		return nil
+	}
+	for _, g := range m.Common().Groups {
+		if len(g.Dependencies) > 0 {
+			all = append(all, links.NewAsking(ctx, operatornet.End(ctx, m, g, p.surroundings), strings.Join(g.Dependencies, ","), p.surroundings))
+		}
+	}
+	return all
+}
+
 // missingServices returns the Services of an operator's resource that are not visible yet.
 func missingServices(ctx context.Context, m operated.Model, state surroundings.Surroundings) []surroundings.Object {
 	return slices.DeleteFunc(append(m.Services(), m.BrokerServices()...), func(service surroundings.Object) bool {

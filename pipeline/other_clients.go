@@ -184,6 +184,8 @@ func (p *Pipeline) Clients(ctx context.Context, objects iter.Seq[Request]) (all 
 			if client := p.otherClient(ctx, request); client != nil {
 				all = append(all, client)
 			}
+		} else if pods := p.dependents(ctx, request); pods != nil {
+			all = append(all, pods...)
 		} else if client := p.objectClient(ctx, request); client != nil && (client.Pod != nil || len(client.Dials)+len(client.UnresolvedBootstraps()) > 0) {
 			all = append(all, client)
 		}

@@ -187,6 +187,17 @@ spec: {containers: [{name: app, image: example.com/app:1, env: [{name: KAFKA_BOO
 	}
 }
 
+func TestZooKeepersPolicyAdmitsKoperatorsPods(t *testing.T) {
+	cluster := strings.NewReplacer("kRaft: true", `zkAddresses: ["zookeeper.events:2181"]`, `cruiseControlEndpoint: "balancer.tools:8090"`, "serviceAccountName: balancer")
+	zooKeeper, kafka := "../edits/deployments/zookeeper.yaml", write(t, cluster.Replace(operatedClusters[1].manifests()))
+	policies := write(t, string(sluice(t, "companions", "--all-clients", zooKeeper, kafka)))
+	for client, want := range map[string]string{"pod/log-0": "yes", "deploy/log-cruisecontrol": "yes", "deploy/till": "no"} {
+		if all := decode[[]connection](t, "can-connect", client, "zookeeper.events:2181", "-f", zooKeeper, "-f", kafka, "-f", policies); len(all) != 1 || all[0].Answer != want {
+			t.Errorf("%s: want %s, got %+v", client, want, all)
+		}
+	}
+}
+
 func TestRolesNeedMeshIdentityUnderBothOperators(t *testing.T) {
 	settings := write(t, "{mutators: {principal-builder: enforce}, identity: {ports: [9092]}}")
 	for _, cluster := range operatedClusters {
