@@ -48,12 +48,12 @@ func (m *Model) OperatorTargets(ctx context.Context, around surroundings.Surroun
 			all = append(all, operated.Target{Group: g, Port: connectPort})
 		}
 	}
-	if around != nil && len(m.Nodes()) > 0 && InferVersion(ctx, m.Resource.Root, m.Object.Namespace, around).ControllerAPI.Answer == mesh.No {
-		return slices.DeleteFunc(all, func(to operated.Target) bool {
-			return to.Group.Component == operated.Node && to.Port == ControlPlanePort
-		})
+	if around == nil || len(m.Nodes()) == 0 {
+		return all
 	}
-	return all
+	version := InferVersion(ctx, m.Resource.Root, m.Object.Namespace, around)
+	used := map[int]mesh.Answer{ControlPlanePort: version.ControllerAPI.Answer, AgentPort: version.AgentAPI.Answer}
+	return slices.DeleteFunc(all, func(to operated.Target) bool { return to.Group.Component == operated.Node && used[to.Port] == mesh.No })
 }
 
 // OperatorPorts implements operated.Model.

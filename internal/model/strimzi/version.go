@@ -19,6 +19,9 @@ import (
 type release int
 
 const (
+	// firstWithAgent is certain to have the agent's port. Since 0.36 the operator uses it, but a Kafka version
+	// does not tell 0.36 and 0.37 from earlier releases.
+	firstWithAgent        release = 38
 	firstWithHostTemplate release = 44
 	lastWithZooKeeper     release = 45
 	// firstWithEngine lets listenerConfig set ssl.* options (KafkaListenerAuthenticationCustom.FORBIDDEN_PREFIXES).
@@ -69,6 +72,8 @@ type Version struct {
 	Engine Support
 	// ControllerAPI is whether the Cluster Operator connects to controllers, as it does since 0.49.
 	ControllerAPI Support
+	// AgentAPI is whether it connects to the agent in each node.
+	AgentAPI Support
 	// IgnorePattern is whether the User Operator reads STRIMZI_IGNORED_USERS_PATTERN, which needs 0.48.
 	IgnorePattern Support
 	// HostTemplate and PortTemplate are whether a listener has advertisedHostTemplate, which needs
@@ -100,6 +105,7 @@ func InferVersion(ctx context.Context, resource *document.Node, namespace string
 	version := Version{
 		Engine:           decide(resource, all, firstWithEngine),
 		ControllerAPI:    decide(resource, all, firstWithV1),
+		AgentAPI:         decide(resource, all, firstWithAgent),
 		IgnorePattern:    decide(resource, append(all, userOperator...), firstWithPattern),
 		HostTemplate:     decide(resource, all, firstWithHostTemplate),
 		PortTemplate:     decide(resource, all, firstWithPortTemplate),
@@ -250,6 +256,8 @@ func fromKafkaVersion(field string, node *document.Node) []evidence {
 	switch {
 	case !ok:
 		return nil
+	case kafka < 3005:
+		found.oldest, found.newest = 0, 37
 	case kafka < 3007:
 		found.oldest, found.newest = 0, 42
 	case kafka < 3009 || kafka == 3009 && patch >= 2:
