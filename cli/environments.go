@@ -79,7 +79,7 @@ func listEnvironments(ctx context.Context, a *app.App, arguments []string, asJSO
 		outcome.Count(append(problems, failed...))
 		listed := environmentJSON{Name: e.Name}
 		for _, p := range e.Parts {
-			if !e.Unlisted || len(environments) == 1 || !slices.Contains(environments[0].Parts, p) {
+			if !e.Unlisted || len(environments) == 1 || !slices.Contains(app.Deployed(environments)[0].Parts, p) {
 				listed.Parts = append(listed.Parts, partJSON{p.Kind, p.Name, p.Namespace, p.DeclaredBy})
 			}
 		}

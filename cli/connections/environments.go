@@ -2,7 +2,7 @@ package connections
 
 import (
 	"context"
-	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/sluice-dev/sluice/facts/objects"
@@ -38,8 +38,10 @@ func (q *options) environments(ctx context.Context) (all []*environment, problem
 		return nil, nil, err
 	}
 	deployed := app.Deployed(found)
-	if len(deployed) < len(found) {
-		q.Warn(errors.New("the manifests that kustomizations, Flux or Argo CD leave out count as not deployed; --env unlisted includes them"))
+	for _, one := range found {
+		if !slices.Contains(deployed, one) {
+			q.Warn(fmt.Errorf("the manifests that kustomizations, Flux or Argo CD leave out count as not deployed; --env %s includes them", one.Name))
+		}
 	}
 	q.Use(deployed...)
 	for _, one := range deployed {

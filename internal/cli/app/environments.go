@@ -123,12 +123,12 @@ func reopen(file *document.File) *document.File {
 	})
 }
 
-// Deployed omits the environment of the manifests that kustomizations leave out, unless it is the only one.
+// Deployed omits the environments that are not known to be deployed, unless there is only one.
 func Deployed(all []*Environment) []*Environment {
 	if len(all) == 1 {
 		return all
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(one *Environment) bool { return one.Unlisted })
+	return slices.DeleteFunc(slices.Clone(all), func(one *Environment) bool { return one.Unlisted || one.Undeclared })
 }
 
 // Inputs returns new inputs for what the environment deploys.
@@ -178,9 +178,13 @@ func (e *Environment) inputs(written bool) (all []*Input) {
 
 // Use adds what the environments left unread to the run's list.
 func (a *App) Use(all ...*Environment) {
-	a.Unread().SetEnvironments(len(Deployed(all)))
-	for _, e := range Deployed(all) {
+	deployed := Deployed(all)
+	a.Unread().SetEnvironments(len(deployed))
+	for _, e := range all {
 		for _, p := range e.Parts {
+			if !slices.Contains(deployed, e) && (len(p.Unread) == 0 || slices.ContainsFunc(deployed, func(one *Environment) bool { return slices.Contains(one.Parts, p) })) {
+				continue
+			}
 			a.Unread().Add(e.Name, p.Unread...)
 			if p.Kind != discovery.Manifests || p.DeclaredBy != "" {
 				a.Unread().Settle(slices.Concat(p.Files, p.Sources, []string{p.Name}))

@@ -18,6 +18,9 @@ type Environment struct {
 	// Unlisted is true for the environment that adds the manifests which kustomizations, Flux or Argo CD leave
 	// out. They are worth checking, but are not known to be deployed.
 	Unlisted bool
+	// Undeclared is true if a kustomization or chart that nothing installs takes the place of what Flux or
+	// Argo CD deploys.
+	Undeclared bool
 	// Overlap says why it is separate from another environment, if that is because of an object in both.
 	Overlap string
 }
@@ -32,11 +35,23 @@ func (e *Environment) Renders(root *document.Node) bool {
 // maxEnvironments bounds the splitting of environments. Beyond it, an object with two definitions is unknown.
 const maxEnvironments = 256
 
+// markLeftOut finds the Flux Kustomizations and Applications that are switched off, and what they declare:
+// another declaration deploys their directory through a kustomization that does not list them.
+func (d *discovery) markLeftOut() {
+	for _, p := range d.parts {
+		if root := p.root; root.Kind == Manifests && root.declares && root.DeclaredBy == "" && d.argumentOf(root.path) != "" {
+			k := d.index.At(filepath.Dir(root.path))
+			p.unlisted = p.unlisted || k != nil && slices.ContainsFunc(d.users[k.File], func(user *Part) bool { return user.DeclaredBy != "" && user.root != root })
+		}
+	}
+}
+
 // environments groups the parts by their labels, and then separates those that define the same object.
 func (d *discovery) environments() (all []*Environment) {
 	var labels []string
 	var listed, unlisted []*Part
 	s := &splitter{discovery: d, defined: map[*Part]map[string]*document.Node{}, concerns: map[*Part]bool{}}
+	d.markLeftOut()
 	s.markCopies()
 	for _, p := range d.parts {
 		if p.unlisted {
@@ -61,7 +76,8 @@ func (d *discovery) environments() (all []*Environment) {
 		all = append(all, s.splitAll(&Environment{Name: label, Parts: parts})...)
 	}
 	if len(unlisted) > 0 {
-		all = append(all, &Environment{Name: "unlisted", Parts: slices.Concat(all[0].Parts, unlisted), Unlisted: true})
+		first := all[max(0, slices.IndexFunc(all, func(one *Environment) bool { return !one.Undeclared }))]
+		all = append(all, &Environment{Name: "unlisted", Parts: slices.Concat(first.Parts, unlisted), Unlisted: true})
 	}
 	seen := map[string]int{}
 	for _, one := range all {

@@ -168,7 +168,7 @@ func (d *discovery) helmRelease(c *declaration) []*Part {
 	url := d.sourceURL(c, reference)
 	remote := strings.Trim(cmp.Or(url, reference.Get("name").Text())+"/"+below, "/")
 	if kind := reference.Get("kind").Text(); kind == "GitRepository" || kind == "Bucket" {
-		release.Path = d.locate(c, url, below)
+		release.Path = d.locate(c, url, filepath.Clean("/" + below)[1:]) // Flux treats .. at the root as the root
 	}
 	release.Path = cmp.Or(release.Path, sandbox.CopyOf(d.job.Copies, filepath.Base(remote)))
 	p := d.missing(c, namespace)

@@ -108,7 +108,9 @@ func (e *Environment) choose(conflicts []conflict, first conflict, choice string
 		name = choice // prod-eu, not prod/prod-eu
 	}
 	overlap := fmt.Sprintf("%s and %s both define %s", first.parts[0].Name, first.parts[1].Name, first.object)
-	return &Environment{Name: name, Overlap: overlap, Parts: slices.DeleteFunc(slices.Clone(e.Parts), func(p *Part) bool { return dropped[p] })}
+	undeclared := e.Undeclared || chosen.DeclaredBy == "" && chosen.label == "" && !chosen.asGiven &&
+		slices.ContainsFunc(first.parts, func(p *Part) bool { return dropped[p] && p.DeclaredBy != "" })
+	return &Environment{Name: name, Overlap: overlap, Undeclared: undeclared, Parts: slices.DeleteFunc(slices.Clone(e.Parts), func(p *Part) bool { return dropped[p] })}
 }
 
 // conflicts returns the objects that several parts define, if any of these has to do with Kafka or policies.
