@@ -73,7 +73,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 		why += ". It also rejects sidecars that connect through a headless Service, so apply it only once the pods and their clients are all in ambient mode"
 	}
 	if withheld {
-		why += ". " + s.operator + " may connect without mTLS" + onPort(s.withheld) + ", where Kafka's listeners authenticate it"
+		why += ". " + s.operator + " may connect without mTLS" + onPort(s.withheld)
 	}
 	if slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool { return port.Outside != "" && exceptions[port.Number].Mode != "" }) {
 		why += ". The exceptions are for clients outside the cluster, which use the server's own TLS"

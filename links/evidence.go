@@ -56,7 +56,7 @@ func (c *Connection) unplaced(ctx context.Context, kind surroundings.Kind, appli
 		return outcome{}
 	}
 	object := candidates[at]
-	return unknown(fmt.Sprintf("%s %s applies if the manifests without a namespace go into %s; set --namespace, or render the kustomization with -k",
+	return unknown(fmt.Sprintf("%s %s applies if the manifests without a namespace go into %s; set --namespace, or the namespace in their kustomization",
 		kind.Name, nameOf(object), cmp.Or(namespace, object.Root.At("metadata", "namespace").Text())), object, object.Root)
 }
 

@@ -111,7 +111,7 @@ func (c *Connection) mapPort(to *destination) outcome {
 			fix:     "set targetPort to the listener's port number",
 		}
 	}
-	c.skipControllers(to)
+	c.skipOtherPods(to)
 	for _, b := range to.pods {
 		to.numbers = append(to.numbers, workload.TargetPort(b.Pod, to.servicePort))
 	}
@@ -121,9 +121,9 @@ func (c *Connection) mapPort(to *destination) outcome {
 	return ok
 }
 
-// skipControllers removes the controllers that an operator's bootstrap Service selects along with the
-// brokers, as Koperator's does. Its users cannot change that, and a refused bootstrap is retried.
-func (c *Connection) skipControllers(to *destination) {
+// skipOtherPods removes the other pods of an operator's cluster that a Service selects along with the
+// brokers, as Koperator's does with its controllers. A refused bootstrap connection is retried.
+func (c *Connection) skipOtherPods(to *destination) {
 	listens := func(b *backend) bool { return b.on(workload.TargetPort(b.Pod, to.servicePort)) != nil }
 	at := slices.IndexFunc(to.pods, func(b *backend) bool { return b.Broker && listens(b) })
 	if at < 0 || c.broker != nil {
@@ -132,7 +132,7 @@ func (c *Connection) skipControllers(to *destination) {
 	kept := filter(to.pods, func(b *backend) bool { return b.Broker || listens(b) || b.Object != to.pods[at].Object })
 	if len(kept) < len(to.pods) {
 		to.pods = kept
-		c.assume(fmt.Sprintf("the client retries when Service %s sends it to a controller, which does not listen on port %d", to.Service.Name, to.Port))
+		c.assume(fmt.Sprintf("the client retries when Service %s sends it to a pod that is no broker, and does not listen on port %d", to.Service.Name, to.Port))
 	}
 }
 
