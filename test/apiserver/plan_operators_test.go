@@ -38,9 +38,7 @@ const operatedSettings = "identity: {ports: [9092], image: 'mirror/sluice:one', 
 
 func newOperatedNamespace(t *testing.T, group, kind string) *operatedNamespace {
 	t.Helper()
-	definition := strimziKind(kind)
-	definition.Name, definition.Spec.Group = definition.Spec.Names.Plural+"."+group, group
-	installKind(t, definition)
+	installKind(t, operatorKind(group, kind))
 	installKind(t, meshKind("EnvoyFilter"))
 	haveFilters(t, []int{9092})
 	n := &operatedNamespace{t, newNamespace(t, inMesh, map[string]string{"sluice.dev/principal-builder": "enforce"}), adminConfig(t), map[string]*corev1.Pod{}}

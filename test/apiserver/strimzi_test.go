@@ -52,23 +52,7 @@ func TestAuditChecksStrimzisOwnConnections(t *testing.T) {
 	markRunning(t, namespace)
 	expect := func(when string, want ...string) {
 		t.Helper()
-		cluster, err := audit.Read(t.Context(), plane.config, audit.Names{RootNamespace: meshNamespace, Namespaces: []string{namespace}})
-		if err != nil {
-			t.Fatal(err)
-		}
-		report, err := audit.Audit(t.Context(), cluster, settings.Default())
-		if err != nil {
-			t.Fatal(err)
-		}
-		var got []string
-		for _, issue := range report.Issues {
-			if issue.Severity == verdict.Error || issue.Code == verdict.AuditOperatorUnknown {
-				got = append(got, fmt.Sprintf("%s x%d", issue.Code, len(issue.Places)))
-			}
-		}
-		if slices.Sort(got); !slices.Equal(got, want) || report.ConnectionsUnread != "" {
-			t.Errorf("%s: the audit has %q, want %q\n%s\n%+v", when, got, want, report.ConnectionsUnread, report.Issues)
-		}
+		expectOperatorIssues(t, namespace, when, want...)
 	}
 	expect("without an operator", "audit/operator-unknown x1")
 
