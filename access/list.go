@@ -15,7 +15,7 @@ var (
 	heading    = regexp.MustCompile("^Current ACLs for resource `ResourcePattern\\(resourceType=(\\w+), name=(.*), patternType=(\\w+)\\)`:?$")
 	oldHeading = regexp.MustCompile("^Current ACLs for resource `(\\w+):(?:(LITERAL|PREFIXED):)?(.*)`:?$")
 	entry      = regexp.MustCompile(`^\(principal=(.*), host=([^,]*), operation=(\w+), permissionType=(\w+)\)$`)
-	oldEntry   = regexp.MustCompile(`^(.*) has (Allow|Deny) permission for operations: (\w+) from hosts: (\S+)$`)
+	oldEntry   = regexp.MustCompile(`^(.*) has (Allow|Deny) permission for operations: (\w+) from hosts: ([^\s,]+)$`)
 )
 
 // listStarts holds line prefixes that occur only in such a listing.

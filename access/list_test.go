@@ -69,6 +69,7 @@ func TestReadListRejectsInvalidLines(t *testing.T) {
 func FuzzReadList(f *testing.F) {
 	f.Add("Current ACLs for resource `ResourcePattern(resourceType=TOPIC, name=t, patternType=LITERAL)`:\n(principal=User:a, host=*, operation=READ, permissionType=ALLOW)\n")
 	f.Add("Current ACLs for resource `Group:PREFIXED:g`:\nUser:a has Deny permission for operations: All from hosts: *")
+	f.Add("Current ACLs for resource `Topic:t`:\nUser:a has Deny permission for operations: Read from hosts: 10.0.0.1,10.0.0.2")
 	f.Fuzz(func(t *testing.T, text string) {
 		read, err := ReadList("acls", text)
 		if err != nil {
