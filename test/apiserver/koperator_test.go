@@ -28,7 +28,7 @@ func koperatorCluster(namespace string) string {
 	for id := range 2 {
 		all = append(all, fmt.Sprintf(`{apiVersion: v1, kind: Pod, metadata: {name: orders-%[1]d-x7k2p, namespace: NAMESPACE,
   ownerReferences: [{apiVersion: kafka.banzaicloud.io/v1, kind: KafkaCluster, name: orders, uid: "1", controller: true}],
-  annotations: {sidecar.istio.io/rewriteAppHTTPProbers: "false", banzaicloud.com/last-applied: '{"spec": {"containers": [{"name": "kafka"}]}}'},
+  annotations: {sidecar.istio.io/rewriteAppHTTPProbers: "false", banzaicloud.com/last-applied: '{"metadata": {"generateName": "orders-%[1]d-"}, "spec": {"containers": [{"name": "kafka"}]}}'},
   labels: {%[2]s, brokerId: "%[1]d", isBrokerNode: "true", isControllerNode: "true"}},
  spec: {initContainers: [{name: istio-proxy, image: proxyv2, restartPolicy: Always, env: [{name: CA_ADDR, value: 'istiod.istio-system.svc:15012'}]}],
   containers: [{name: kafka, image: "ghcr.io/adobe/koperator/kafka:2.13-3.9.2", command: [bash, -c, "/opt/kafka/bin/kafka-server-start.sh /config/broker-config"]}]}}

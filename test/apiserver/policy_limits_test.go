@@ -9,6 +9,7 @@ var webhookOnlyChanges = map[string][]string{
 		"bitnami-zookeeper-flipped/StatefulSet-zookeeper service-links/disabled",
 		"bitnami-zookeeper-mounted/StatefulSet-zookeeper service-links/disabled",
 		"event-streams/Pod-es-controllers-0 service-links/disabled",
+		"identity-bitnami-chart/Pod-ledger-0 service-links/disabled",
 		"identity-strimzi/Pod-events-controllers-3 service-links/disabled",
 		"identity-strimzi/Pod-events-dual-0 service-links/disabled",
 		"official-zookeeper-mounted-already/StatefulSet-zookeeper service-links/disabled",

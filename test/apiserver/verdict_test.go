@@ -25,7 +25,7 @@ func TestCLIAndWebhookGiveTheSameVerdict(t *testing.T) {
 			// /validate checks a template as its pods will be patched, as check does.
 			command := a.check(t, a.template)
 			equal(t, "changes", command.Changes, a.template.result.Verdict.Changes)
-			equal(t, "skips", command.Skips, a.template.result.Verdict.Skips)
+			equal(t, "skips", command.Skips, unplaced(a.template.result.Verdict.Skips))
 			equal(t, "findings", command.Findings, written(a.template.result.Verdict.Findings))
 			output += len(command.Changes) + len(command.Skips) + len(command.Findings)
 		}
@@ -33,13 +33,13 @@ func TestCLIAndWebhookGiveTheSameVerdict(t *testing.T) {
 			// /mutate runs no rules.
 			command := a.check(t, a.mutated)
 			equal(t, "changes", command.Changes, a.mutated.result.Verdict.Changes)
-			equal(t, "skips", slices.DeleteFunc(command.Skips, ofRules), a.mutated.result.Verdict.Skips)
+			equal(t, "skips", slices.DeleteFunc(command.Skips, ofRules), unplaced(a.mutated.result.Verdict.Skips))
 			equal(t, "findings of the pod to be", a.unnamed(command.Findings), slices.DeleteFunc(a.unnamed(written(a.judged.result.Verdict.Findings)), notInjected))
 			output += len(command.Changes) + len(command.Skips)
 		}
 		if a.judged != nil {
 			command := a.check(t, a.judged, "--as-written")
-			equal(t, "skips of rules", command.Skips, a.judged.result.Verdict.Skips)
+			equal(t, "skips of rules", command.Skips, unplaced(a.judged.result.Verdict.Skips))
 			equal(t, "findings", command.Findings, written(a.judged.result.Verdict.Findings))
 			output += len(command.Findings)
 		}
@@ -66,9 +66,19 @@ var clusterWideRules = []string{"identity/ambient-clients-rejected", "mesh/proxy
 func written(findings []verdict.Finding) []verdict.Finding {
 	findings = slices.DeleteFunc(slices.Clone(findings), func(finding verdict.Finding) bool { return slices.Contains(clusterWideRules, finding.Rule) })
 	for i := range findings {
-		findings[i].Asked = ""
+		findings[i].Asked, findings[i].Location = "", verdict.Location{}
 	}
 	return findings
+}
+
+// unplaced removes the locations. For a line in a ConfigMap, the CLI gives a position in its file, and the
+// webhook a description.
+func unplaced(skips []verdict.Skip) []verdict.Skip {
+	skips = slices.Clone(skips)
+	for i := range skips {
+		skips[i].Location = verdict.Location{}
+	}
+	return skips
 }
 
 // unnamed removes the generated pod name, which the API server assigns between the two reviews and
@@ -137,9 +147,7 @@ func (a *admitted) check(t *testing.T, r *reviewed, flags ...string) verdict.Ver
 	for i := range output.Changes {
 		output.Changes[i].Location = verdict.Location{}
 	}
-	for i := range output.Skips {
-		output.Skips[i].Location = verdict.Location{}
-	}
+	output.Skips = unplaced(output.Skips)
 	for i := range output.Findings {
 		output.Findings[i].About = ""
 		output.Findings[i].Location, output.Findings[i].Fix = verdict.Location{}, nil
