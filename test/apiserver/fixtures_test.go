@@ -147,6 +147,7 @@ func eachAdmitted(t *testing.T, test func(*testing.T, *admitted)) {
 		fixtures := readFixtures(t)
 		installKind(t, meshKind("EnvoyFilter"))
 		installKind(t, meshKind("Sidecar"))
+		awaitSidecarWatch(t)
 		came := make([][]*admitted, len(fixtures))
 		t.Run("admit", func(t *testing.T) {
 			for i, f := range fixtures {
@@ -167,6 +168,17 @@ func eachAdmitted(t *testing.T, test func(*testing.T, *admitted)) {
 	for _, a := range admissions.all {
 		t.Run(a.fixture.name+"/"+a.name, func(t *testing.T) { test(t, a) })
 	}
+}
+
+// awaitSidecarWatch waits until the webhook watches the new kind. While it starts to, its answers are unknown.
+func awaitSidecarWatch(t *testing.T) {
+	t.Helper()
+	marker := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": surroundings.Sidecar.Group + "/" + meshKind("Sidecar").Spec.Versions[0].Name, "kind": "Sidecar", "metadata": map[string]any{"name": "marker"},
+	}}
+	f := &fixture{objects: []*unstructured.Unstructured{marker}}
+	f.settings.Identity.Ports = []int{9092}
+	f.have(t, surroundings.Sidecar, newNamespace(t, nil, nil))
 }
 
 // admit creates each object of a fixture in its own copy of its namespace, and waits for the pods.
