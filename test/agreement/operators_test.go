@@ -1,9 +1,12 @@
 package agreement
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/sluice-dev/sluice/cli"
 )
 
 // operatedCluster is the cluster bus/log under one operator, which runs in the namespace ops. It has
@@ -222,10 +225,14 @@ func TestRolesNeedMeshIdentityUnderBothOperators(t *testing.T) {
 	}
 }
 
-func TestCheckListsWhatItSkipsForOtherOperators(t *testing.T) {
+func TestCommandsListWhatTheySkipForOtherOperators(t *testing.T) {
 	for file, want := range map[string]string{"confluent.yaml": "Confluent for Kubernetes creates", "zookeeper-operator.yaml": "Pravega's operator creates"} {
-		if out := string(sluice(t, "check", "../edits/deployments/"+file)); !strings.Contains(out, want) {
-			t.Errorf("%s: the report lacks %q:\n%s", file, want, out)
+		for _, command := range []string{"check", "companions", "can-connect -f", "can-i write topic/sales --principal User:till -f"} {
+			var out bytes.Buffer
+			cli.Run(t.Context(), append(strings.Fields(command), "../edits/deployments/"+file), strings.NewReader(""), &out, &out)
+			if !strings.Contains(out.String(), want) {
+				t.Errorf("%s %s lacks %q:\n%s", command, file, want, &out)
+			}
 		}
 	}
 }

@@ -118,6 +118,7 @@ func (r *Review) eachObjectIn(ctx context.Context, in *Input, file *document.Fil
 		}
 		if own {
 			r.noteUnread(in, doc, &unread)
+			r.noteUnmodeled(doc)
 		}
 		for root := range workload.Objects(doc.Root) {
 			if in.environment != nil && in.environment.Renders(root) {

@@ -68,9 +68,6 @@ const maxUnread = 5
 // noteUnread lists a document that looks like a manifest, but has content that is not checked. count is the
 // number of items about its file.
 func (r *Review) noteUnread(in *Input, doc *document.Document, count *int) {
-	if r.app.Judges {
-		r.noteUnmodeled(doc)
-	}
 	node, message, remedy := unchecked(in, doc.Root)
 	if node == nil {
 		return
