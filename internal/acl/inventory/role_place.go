@@ -155,12 +155,8 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 	for _, need := range request.Needs {
 		acls = append(acls, access.Binding{Pattern: need.Pattern, Principal: who.Principal, Host: access.Anywhere, Operation: need.Operation})
 	}
-	if p.Namespace != p.target.Namespace {
-		if err := source.CheckDelegated(p.target, p.Namespace, request.Needs); err != nil && source.Live && len(source.Unread) == 0 {
-			return nil, err
-		} else if err != nil {
-			doubts = append(doubts, fmt.Errorf("the input does not show the delegation, without which %w", err))
-		}
+	if doubts, err = p.checkDelegated(source, acls); err != nil {
+		return nil, err
 	}
 	trial := &Set{Inventory: all.Inventory, Objects: all.Objects}
 	if spared := sel.quiet().sparedByStrimzi(trial, slices.Clone(acls)); len(spared) < len(acls) {
@@ -188,4 +184,23 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 		doubts = append(doubts, fmt.Errorf("the Roles controller manages no Kafka cluster in namespace %s; add it to rbacSync.clusters", p.target.Namespace))
 	}
 	return doubts, nil
+}
+
+// checkDelegated is the part of CheckGrant for a Role outside Kafka's namespace.
+func (p *RolePlace) checkDelegated(source *RoleSource, acls []access.Binding) (doubts []error, err error) {
+	if p.Namespace == p.target.Namespace {
+		return nil, nil
+	}
+	err = source.CheckDelegated(p.target, p.Namespace, acls)
+	request, isRequest := errors.AsType[*kafkaroles.RequestError](err)
+	switch namespace, _, _ := p.Subject.Account(); {
+	case isRequest && namespace == p.Namespace:
+		return []error{err}, nil
+	case isRequest:
+		return nil, fmt.Errorf("namespace %s may not grant %s; its owner can, with --role-namespace %s", p.Namespace, request.ACLs[0].Pattern, request.Owner)
+	case err != nil && (!source.Live || len(source.Unread) > 0):
+		return []error{fmt.Errorf("the input does not show the delegation, without which %w", err)}, nil
+	default:
+		return nil, err
+	}
 }

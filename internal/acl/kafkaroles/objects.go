@@ -30,10 +30,11 @@ type Object struct {
 	Kind, Namespace, Name string
 	// Cluster is the value of ClusterLabel.
 	Cluster string
-	// UID and Created are only set for objects from the API server, and Document only for manifests.
-	UID      string
-	Created  time.Time
-	Document *document.Document
+	// UID, Version and Created are only set for objects from the API server, and Document only for
+	// manifests. Version is the resource version.
+	UID, Version string
+	Created      time.Time
+	Document     *document.Document
 	// Context is true for an object that only counts for the names that it delegates.
 	Context bool
 }
@@ -80,10 +81,6 @@ type Objects struct {
 	Roles    []*Role
 	Bindings []*Binding
 }
-
-// IsKafkaRule reports whether a rule with these API groups concerns Kafka. A wildcard does not, or
-// every cluster administrator would be a Kafka administrator.
-func IsKafkaRule(apiGroups []string) bool { return slices.Contains(apiGroups, access.RoleGroup) }
 
 // Aggregates reports whether a ClusterRole's Kafka rules only exist to let namespace administrators
 // write Roles: it is aggregated into others, or is the result of aggregation.
@@ -148,13 +145,15 @@ func ReadRole(doc *document.Document, root *document.Node, namespace string) *Ro
 		}
 	}
 	for _, rule := range root.Get("rules").Items() {
-		// A rule whose apiGroups is malformed is kept, so that it is reported.
-		if groups := rule.Get("apiGroups"); IsKafkaRule(textsOf(groups)) || len(groups.Items()) == 0 && mentionsGroup(rule) {
-			role.Rules = append(role.Rules, Rule{At: rule, RoleRule: access.RoleRule{
-				Resources: textsOf(rule.Get("resources")), Names: textsOf(rule.Get("resourceNames")), Verbs: textsOf(rule.Get("verbs")),
-			}})
-		} else if at := slices.IndexFunc(textsOf(groups), resemblesGroup); at >= 0 {
-			role.Rules = append(role.Rules, Rule{At: rule, mistyped: textsOf(groups)[at]})
+		groups := textsOf(rule.Get("apiGroups"))
+		if len(groups) == 0 && mentionsGroup(rule) { // a malformed rule is kept, so that it is reported
+			groups = []string{access.RoleGroup}
+		}
+		if read, ok := NewRule(groups, access.RoleRule{
+			Resources: textsOf(rule.Get("resources")), Names: textsOf(rule.Get("resourceNames")), Verbs: textsOf(rule.Get("verbs")),
+		}); ok {
+			read.At = rule
+			role.Rules = append(role.Rules, read)
 		}
 	}
 	if !role.Relevant() {

@@ -13,10 +13,6 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// GrantVerb delegates names to the namespace of a RoleBinding's subject. The verb "*" does not
-// include it.
-const GrantVerb = "grant"
-
 // Rule is a Role rule in access.RoleGroup. At is its node in a manifest.
 type Rule struct {
 	access.RoleRule
@@ -30,9 +26,8 @@ type Rule struct {
 // Meaning is what a rule grants to a subject.
 type Meaning struct {
 	// ACLs have no principal.
-	ACLs []access.Binding
-	// Delegated holds the names that have GrantVerb.
-	Delegated []access.Pattern
+	ACLs      []access.Binding
+	Delegated []Delegation
 	// Invalid lists the parts of the rule that grant nothing. The other parts still count, so that a
 	// typo in one word does not revoke the rest.
 	Invalid []error
@@ -52,9 +47,16 @@ var topicName = regexp.MustCompile(`^(\*|[a-zA-Z0-9._-]+)$`)
 // maxErrors is the number of errors that are kept for one rule or binding.
 const maxErrors = 8
 
-// Delegable reports whether Kafka's namespace can delegate names of a resource type.
-func Delegable(resource access.Resource) bool {
-	return resource == access.Topic || resource == access.Group || resource == access.TransactionalID
+// NewRule returns a rule with these API groups. ok is false unless it is, or is meant to be, for Kafka. A
+// wildcard is not, or every cluster administrator would be a Kafka administrator.
+func NewRule(apiGroups []string, words access.RoleRule) (rule Rule, ok bool) {
+	if slices.Contains(apiGroups, access.RoleGroup) {
+		return Rule{RoleRule: words}, true
+	}
+	if at := slices.IndexFunc(apiGroups, resemblesGroup); at >= 0 {
+		return Rule{mistyped: apiGroups[at]}, true
+	}
+	return rule, false
 }
 
 // Read returns the meaning of the rule.
@@ -94,8 +96,8 @@ func (r *Rule) Read() (m Meaning) {
 	}
 	m.ACLs = slices.DeleteFunc(m.ACLs, isInapplicable)
 	m.Impossible = impossible(m.ACLs, valid)
-	if slices.ContainsFunc(r.Verbs, isGrant) {
-		m.delegate(valid)
+	if verbs := slices.DeleteFunc(slices.Clone(r.Verbs), func(verb string) bool { return !isGrant(verb) }); len(verbs) > 0 {
+		m.delegate(valid, verbs)
 	}
 	m.checkVerbs(valid)
 	return m
@@ -145,25 +147,6 @@ func impossible(acls []access.Binding, rule access.RoleRule) error {
 	return nil
 }
 
-func (m *Meaning) delegate(rule access.RoleRule) {
-	rule.Verbs = []string{"*"}
-	all, _ := rule.Bindings("") // the caller reports the same error
-	var malformed error
-	for _, b := range all {
-		// As a prefix, orders#3* would also delegate partition 30.
-		if b.MeansPartition() && checkPartition(b.Pattern) != nil {
-			malformed = checkPartition(b.Pattern)
-		} else if Delegable(b.Resource) {
-			m.Delegated = append(m.Delegated, b.Pattern)
-		}
-	}
-	if malformed != nil && len(rule.Resources) == 1 {
-		m.Impossible = malformed
-	} else if len(m.Delegated) == 0 && len(rule.Resources) > 0 {
-		m.Invalid = append(m.Invalid, errors.New("the verb grant only applies to topics, groups and transactionalids"))
-	}
-}
-
 // keep returns the distinct valid words, and records an error for each other one.
 func (m *Meaning) keep(words []string, validate func(string) error) (valid []string) {
 	seen := make(map[string]bool, len(words))
@@ -180,8 +163,6 @@ func (m *Meaning) keep(words []string, validate func(string) error) (valid []str
 	}
 	return valid
 }
-
-func isGrant(verb string) bool { return verb == GrantVerb }
 
 func check(rule access.RoleRule) error {
 	_, err := rule.Bindings("")

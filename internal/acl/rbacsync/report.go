@@ -161,8 +161,8 @@ func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
 		return append(notices, notice{reasonShadow, fmt.Sprintf("shadow mode would add %d of %s", missing, describe(applied))})
 	case len(applied) > 0:
 		return append(notices, notice{reasonApplied, "Kafka has " + describe(applied) + condition(applied)})
-	case outcome.Delegated > 0:
-		return append(notices, notice{reasonApplied, fmt.Sprintf("it delegates %d names or prefixes", outcome.Delegated)})
+	case len(outcome.Delegated) > 0:
+		return append(notices, notice{reasonApplied, fmt.Sprintf("it delegates %d names or prefixes", len(outcome.Delegated))})
 	}
 	return notices
 }

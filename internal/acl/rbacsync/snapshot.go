@@ -96,17 +96,16 @@ func eachPage[T any, List interface {
 func objectOf(kind string, meta *metav1.ObjectMeta) kafkaroles.Object {
 	return kafkaroles.Object{
 		Kind: kind, Namespace: meta.Namespace, Name: meta.Name,
-		Cluster: meta.Labels[kafkaroles.ClusterLabel], UID: string(meta.UID), Created: meta.CreationTimestamp.Time,
+		Cluster: meta.Labels[kafkaroles.ClusterLabel], UID: string(meta.UID), Version: meta.ResourceVersion, Created: meta.CreationTimestamp.Time,
 	}
 }
 
 func roleOf(kind string, meta *metav1.ObjectMeta, rules []rbacv1.PolicyRule) *kafkaroles.Role {
 	role := &kafkaroles.Role{Object: objectOf(kind, meta), Listed: meta.Annotations[access.RoleAnnotation]}
 	for i := range rules {
-		if rule := &rules[i]; kafkaroles.IsKafkaRule(rule.APIGroups) {
-			role.Rules = append(role.Rules, kafkaroles.Rule{RoleRule: access.RoleRule{
-				Resources: rule.Resources, Names: rule.ResourceNames, Verbs: rule.Verbs,
-			}})
+		words := access.RoleRule{Resources: rules[i].Resources, Names: rules[i].ResourceNames, Verbs: rules[i].Verbs}
+		if rule, ok := kafkaroles.NewRule(rules[i].APIGroups, words); ok {
+			role.Rules = append(role.Rules, rule)
 		}
 	}
 	return role

@@ -82,7 +82,7 @@ type rule struct {
 	at               *document.Node
 	source, invalid  string
 	acls             []access.Binding
-	delegated        []access.Pattern
+	delegated        []kafkaroles.Delegation
 	inKafkaNamespace mesh.Answer
 	// mistakes holds invalid and any further reasons of the same kind.
 	mistakes []string
@@ -218,8 +218,8 @@ func (r *rule) Occurrences(fact string) (all []about.Item) {
 	case "administration":
 		return about.Combine(r.grants(func(b access.Binding) bool { return administers(b) || changesAllTopics(b) }), about.AndEach(r.bound()))
 	case "reserved":
-		for _, pattern := range r.delegated {
-			all = append(all, grant("", pattern, kafkaroles.GrantVerb))
+		for _, one := range r.delegated {
+			all = append(all, grant("", one.Pattern, kafkaroles.GrantVerb))
 		}
 		for _, b := range r.denies {
 			deny := grant(b.Principal, b.Pattern, b.Operation.String())
