@@ -20,6 +20,7 @@ var identifying = map[facts.Subject][]string{
 	facts.ClientLimit:         {"client"},
 	facts.ClientSetting:       {"setting"},
 	facts.Credential:          {"name"},
+	"delegation":              {"team"},
 	facts.Dial:                {"program", "target"},
 	facts.EnvoyPatch:          {"filter"},
 	"koperator-companion":     {"companion_kind", "companion"},

@@ -16,7 +16,7 @@ import (
 )
 
 // classes lists all fact classes. A rule can use the facts in the table of its subject's class.
-var classes = slices.Concat(pods.Classes, objects.Classes, []facts.Class{rolefacts.Class, rolefacts.ClusterClass, featurefacts.Class, koperatorfacts.Class})
+var classes = slices.Concat(pods.Classes, objects.Classes, []facts.Class{rolefacts.Class, rolefacts.ClusterClass, rolefacts.DelegationClass, featurefacts.Class, koperatorfacts.Class})
 
 // Classes returns all classes, processes first.
 func Classes() []facts.Class { return slices.Clone(classes) }

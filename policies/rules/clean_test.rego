@@ -275,6 +275,14 @@ access := {
 	"waypoint": "",
 }
 
+delegation := {
+	"subject": "delegation",
+	"team": "shop",
+	"team_exists": "yes",
+	"sharing": "none",
+	"overlap": "",
+}
+
 kafka_rule := {
 	"subject": "kafka-rule",
 	"unreadable": "",

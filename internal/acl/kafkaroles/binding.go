@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 )
@@ -142,7 +141,7 @@ func (r *resolver) bind(binding *Binding, subject Subject, parts roleParts, outc
 		return fmt.Errorf("in a subject: %w", err)
 	}
 	var unusable error
-	if team, ok := strings.CutPrefix(subject.Name, namespaceGroup); ok && subject.Kind == "Group" {
+	if team := subject.team(); team != "" {
 		for _, one := range parts.delegated {
 			one.Namespace = team
 			r.delegated[team], outcome.Delegated = append(r.delegated[team], one), append(outcome.Delegated, one)
@@ -168,8 +167,8 @@ func (r *resolver) bind(binding *Binding, subject Subject, parts roleParts, outc
 		}
 	}
 	if len(refused) > 0 {
-		outcome.report(NotDelegated, fmt.Errorf("only Kafka's namespace, %s, may grant %s to all principals, because every client with mesh identity then loses its fetch sessions; bind each service account",
-			r.Namespace, summarize(refused)), &binding.Object, subject.At)
+		outcome.report(NotDelegated, fmt.Errorf("only Kafka's namespace, %s, may grant read on %s to all principals, because every client with mesh identity then loses its fetch sessions; bind each service account",
+			r.Namespace, refused[0].Pattern), &binding.Object, subject.At)
 	}
 	return unusable
 }

@@ -46,6 +46,9 @@ type Bound struct {
 	ACLs []access.Binding
 	// Subjects maps each principal to the first subject that has it.
 	Subjects map[string]*document.Node
+	// Teams maps the namespaces in Delegated to their subjects.
+	Delegated []Delegation
+	Teams     map[string]*document.Node
 	// Invalid lists the parts of the binding itself that the controller rejects.
 	Invalid []*Problem
 }
@@ -71,15 +74,33 @@ func ReadBinding(ctx context.Context, state surroundings.Surroundings, root *doc
 	}}
 	for _, outcome := range objects.Resolve(target).Outcomes {
 		if outcome.Object == &binding.Object {
-			bound.ACLs = outcome.ACLs
+			bound.ACLs, bound.Delegated = outcome.ACLs, outcome.Delegated
 			bound.Invalid = slices.DeleteFunc(outcome.Problems, func(p *Problem) bool { return p.Reason != Invalid || p.In != &binding.Object })
 		}
 	}
-	bound.Subjects = map[string]*document.Node{}
+	bound.Subjects, bound.Teams = map[string]*document.Node{}, map[string]*document.Node{}
 	for _, subject := range slices.Backward(binding.Subjects) {
+		if team := subject.team(); team != "" {
+			bound.Teams[team] = subject.At.Get("name")
+		}
 		if principal, err := (&resolver{Target: target}).principal(binding, subject.RoleSubject); err == nil {
 			bound.Subjects[principal] = cmp.Or(subject.At.Get("name"), subject.At)
 		}
 	}
 	return bound
+}
+
+// OtherDelegations returns those of the other RoleBindings in a binding's namespace that can apply to the
+// same Kafka cluster.
+func OtherDelegations(ctx context.Context, state surroundings.Surroundings, root *document.Node, namespace string) (all []Delegation) {
+	own := readObject(nil, root, namespace)
+	bindings, _ := state.Objects(ctx, BindingKind, namespace)
+	for _, binding := range bindings {
+		other := readObject(nil, binding.Root, namespace)
+		if other.Name != own.Name && (other.Cluster == own.Cluster || other.Cluster == "" || own.Cluster == "") &&
+			slices.ContainsFunc(subjectsOf(binding.Root), func(s Subject) bool { return s.team() != "" }) {
+			all = append(all, ReadBinding(ctx, state, binding.Root, namespace).Delegated...)
+		}
+	}
+	return all
 }

@@ -18,6 +18,14 @@ const GrantVerb = "grant"
 // namespaceGroup starts the name of the Kubernetes group of a namespace's service accounts.
 const namespaceGroup = "system:serviceaccounts:"
 
+// team returns the namespace to which a subject lets a binding delegate names, or "".
+func (s Subject) team() string {
+	if team, ok := strings.CutPrefix(s.Name, namespaceGroup); ok && s.Kind == "Group" {
+		return team
+	}
+	return ""
+}
+
 // Delegation lets a namespace grant some operations on a name or prefix.
 type Delegation struct {
 	access.Pattern

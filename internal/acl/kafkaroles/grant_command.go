@@ -39,6 +39,9 @@ func (g *Grant) Command(cluster string) string {
 	if cluster != "" {
 		words = append(words, "--cluster", cluster)
 	}
+	if home, _, _ := strings.Cut(cluster, "/"); home != "" && g.Namespace != "" && g.Namespace != home {
+		words = append(words, "--role-namespace", g.Namespace)
+	}
 	if g.Cluster != "" {
 		words = append(words, "--cluster-label", g.Cluster)
 	}

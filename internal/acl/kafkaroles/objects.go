@@ -165,7 +165,7 @@ func ReadRole(doc *document.Document, root *document.Node, namespace string) *Ro
 func readObject(doc *document.Document, root *document.Node, namespace string) Object {
 	metadata := root.Get("metadata")
 	object := Object{
-		Kind: root.Get("kind").Text(), Name: metadata.Get("name").Text(),
+		Kind: root.Get("kind").Text(), Name: metadata.Get("name").Text(), Version: metadata.Get("resourceVersion").Text(),
 		Cluster: metadata.At("labels", ClusterLabel).Text(), Document: doc,
 	}
 	if object.Kind != ClusterRoleKind.Name {

@@ -3,7 +3,6 @@ package kafkaroles
 import (
 	"errors"
 	"slices"
-	"strings"
 )
 
 // DelegatingNamespaces returns the sorted namespaces that bind a Role with GrantVerb to another one.
@@ -19,10 +18,7 @@ func (o *Objects) DelegatingTo(namespace string) []string {
 func (o *Objects) delegating(to func(b *Binding, team string) bool) []string {
 	bound := map[roleKey]bool{}
 	for _, b := range o.Bindings {
-		if slices.ContainsFunc(b.Subjects, func(s Subject) bool {
-			team, ok := strings.CutPrefix(s.Name, namespaceGroup)
-			return ok && to(b, team)
-		}) {
+		if slices.ContainsFunc(b.Subjects, func(s Subject) bool { return s.team() != "" && to(b, s.team()) }) {
 			bound[roleKey{b.RoleKind, b.Namespace, b.Role}] = true
 		}
 	}

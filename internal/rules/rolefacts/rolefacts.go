@@ -100,11 +100,12 @@ type rule struct {
 // maxRules is the number of rules that are checked in one Role.
 const maxRules = 512
 
-// Of returns the instances in an object, or nil unless it is a Role with Kafka rules, a faulty RoleBinding
+// Of returns the instances in an object, or nil unless it is a Role with Kafka rules, a faulty or delegating RoleBinding
 // for one, or an operator's resource whose ACLs follow Roles.
 func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kafkaNamespaces []string) (all []facts.Instance) {
 	if surroundings.KindOf(in.Root) == kafkaroles.BindingKind {
-		return invalidParts(ctx, in, state)
+		bound := kafkaroles.ReadBinding(ctx, state, in.Root, in.Name.Namespace)
+		return append(invalidParts(in, &bound), delegationsOf(ctx, in, &bound, state)...)
 	}
 	role := kafkaroles.ReadRole(nil, in.Root, in.Name.Namespace)
 	if role == nil {
@@ -157,8 +158,8 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 }
 
 // invalidParts returns the subjects and fields of a RoleBinding that grant nothing.
-func invalidParts(ctx context.Context, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
-	for _, problem := range kafkaroles.ReadBinding(ctx, state, in.Root, in.Name.Namespace).Invalid {
+func invalidParts(in facts.Home, bound *kafkaroles.Bound) (all []facts.Instance) {
+	for _, problem := range bound.Invalid {
 		all = append(all, &rule{
 			Home: in, at: problem.At, source: "binding", invalid: problem.Err.Error(), inKafkaNamespace: mesh.Unknown,
 			bound: func() []about.Item { return nil },

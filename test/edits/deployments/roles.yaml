@@ -17,3 +17,16 @@ metadata: {name: orders, namespace: shop}
 rules:
 - {apiGroups: [kafka.sluice.dev], resources: [topics], resourceNames: [shop.orders], verbs: [write]}
 - {apiGroups: ['*'], resources: [configmaps], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: billing, namespace: kafka}
+rules:
+- {apiGroups: [kafka.sluice.dev], resources: [topics], resourceNames: ['billing.*'], verbs: [grant-read, grant-write]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: billing, namespace: kafka}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: billing}
+subjects:
+- {kind: Group, name: 'system:serviceaccounts:billing'}
