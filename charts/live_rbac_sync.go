@@ -25,6 +25,7 @@ func (f *liveObjects) rbacSync() any {
 	if values["removalDelay"] == nil {
 		values["removalDelay"] = defaultRemovalDelay
 	}
+	values["auditLog"] = values["auditLog"] == true
 	// The config file has the defaults filled in, and paths instead of Secrets.
 	if text, ok := deployment.at("metadata", "annotations", "sluice.dev/chart-values").(string); ok {
 		_ = yaml.Unmarshal([]byte(text), &values) // on an error, the config file's clusters remain

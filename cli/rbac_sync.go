@@ -43,7 +43,7 @@ plain HTTP.`,
 			if options.Config, err = rbacsync.ParseConfig(read.Data); err != nil {
 				return fmt.Errorf("%s: %w", file, err)
 			}
-			options.Logger = logger(a, format, level)
+			options.Logger, options.Output = logger(a, format, level), a.Stdout
 			return rbacsync.Run(ctx, &options)
 		}),
 	}

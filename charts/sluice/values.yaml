@@ -117,6 +117,8 @@ rbacSync:
   clusters: []
   # -- Report the changes in Events, logs and metrics without making them.
   shadow: false
+  # -- Write a JSON line for each grant and revocation to the controller's standard output, as part of [the audit log](audit-log.md).
+  auditLog: false
   # -- Take over existing ACLs that a Role also declares, so that deleting its binding revokes them.
   adopt: false
   # -- Under `allow.everyone.if.no.acl.found`, add the first ACL of a resource, which locks out all other clients.

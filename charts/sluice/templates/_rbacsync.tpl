@@ -37,8 +37,9 @@ clusters:
 
 {{- /* The controller's config file. */ -}}
 {{- define "sluice.rbacSync.config" -}}
-{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" "removalDelay" }}
-{{- /* The controller of an earlier release rejects this key, and its image may be pinned. */}}
+{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" "removalDelay" "auditLog" }}
+{{- /* The controller of an earlier release rejects these keys, and its image may be pinned. */}}
+{{- if .Values.rbacSync.auditLog }}{{ $config = set $config "auditLog" true }}{{ end }}
 {{- with .Values.rbacSync.removalDelay }}{{ if ne . "10s" }}{{ $config = set $config "removalDelay" . }}{{ end }}{{ end }}
 {{- $config = set $config "clusters" (include "sluice.rbacSync.clusters" . | fromYaml).clusters }}
 {{- $config = set $config "rootNamespace" .Values.settings.mesh.rootNamespace }}

@@ -19,6 +19,7 @@ Only Helm reads this file.
 {{- define "sluice.reused.rbacSync" -}}
 clusters: []
 shadow: false
+auditLog: false
 adopt: false
 allowClosing: false
 allowOpening: false

@@ -44,6 +44,11 @@ rules:
     resources: [configmaps]
     resourceNames: [istio]
     verbs: [get]
+  # These keep the status for sluice acl status in each team's namespace: create and patch write it, list finds changed copies, and delete removes unused ones.
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [sluice-acl-status]
+    verbs: [create, patch, list, delete]
   # create reports the result on each RoleBinding.
   - apiGroups: [events.k8s.io]
     resources: [events]

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"strings"
 	"time"
@@ -27,6 +28,8 @@ type Options struct {
 	// MetricsListen and HealthListen are addresses. Empty disables the endpoint.
 	MetricsListen, HealthListen string
 	Logger                      *slog.Logger
+	// Output receives the audit log.
+	Output io.Writer
 }
 
 // Config is the content of the controller's config file, which the chart writes from its values.
@@ -34,6 +37,8 @@ type Config struct {
 	Clusters []Cluster `json:"clusters"`
 	// Shadow reports the changes without making them.
 	Shadow bool `json:"shadow"`
+	// AuditLog writes a JSON line for each grant and revocation.
+	AuditLog bool `json:"auditLog"`
 	// Owner names the receipts. It defaults to a name derived from the UID of kube-system.
 	Owner        string `json:"owner"`
 	Adopt        bool   `json:"adopt"`

@@ -52,9 +52,13 @@ func (w *eventWriter) record(object *kafkaroles.Object, kafka string, notices []
 	if object.Namespace == "" {
 		return
 	}
-	key := eventKey{kafka, corev1.ObjectReference{
+	w.recordOn(corev1.ObjectReference{
 		APIVersion: rbacv1.SchemeGroupVersion.String(), Kind: object.Kind, Namespace: object.Namespace, Name: object.Name, UID: types.UID(object.UID),
-	}}
+	}, kafka, notices)
+}
+
+func (w *eventWriter) recordOn(regarding corev1.ObjectReference, kafka string, notices []notice) {
+	key := eventKey{kafka, regarding}
 	w.mutex.Lock()
 	w.pending[key] = notices
 	w.mutex.Unlock()
@@ -91,10 +95,7 @@ func (w *eventWriter) Start(ctx context.Context) error {
 func (w *eventWriter) create(ctx context.Context, key *eventKey, n notice) bool {
 	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
 	defer cancel()
-	note := fmt.Sprintf("Kafka cluster %s: %s", key.kafka, n.note)
-	if len(note) > maxNote {
-		note = strings.ToValidUTF8(note[:maxNote-len("...")], "") + "..."
-	}
+	note := shorten(fmt.Sprintf("Kafka cluster %s: %s", key.kafka, n.note))
 	event := &eventsv1.Event{
 		// The name of a RoleBinding need not be valid in an Event's.
 		ObjectMeta: metav1.ObjectMeta{Namespace: key.regarding.Namespace, Name: fmt.Sprintf("sluice-rbac-sync.%x", time.Now().UnixNano())},
@@ -109,4 +110,11 @@ func (w *eventWriter) create(ctx context.Context, key *eventKey, n notice) bool 
 		w.options.Logger.Warn("cannot create an Event", "object", key.regarding.Namespace+"/"+key.regarding.Name, "reason", n.reason, "error", err)
 	}
 	return err == nil || apierrors.IsForbidden(err) || apierrors.IsNotFound(err) || apierrors.IsInvalid(err)
+}
+
+func shorten(note string) string {
+	if len(note) > maxNote {
+		return strings.ToValidUTF8(note[:maxNote-len("...")], "") + "..."
+	}
+	return note
 }

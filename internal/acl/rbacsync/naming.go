@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 )
 
 const defaultTrustDomain = "cluster.local"
@@ -61,6 +62,7 @@ func (r *reconciler) checkNaming(ctx context.Context, s *state) error {
 	meshIdentity := r.cluster.CommandConfig == "" && r.options.Account != ""
 	switch {
 	case meshIdentity && slices.ContainsFunc(onCluster, func(b access.Binding) bool { return b.Principal == s.self && !b.Deny }):
+		s.meshIdentity = r.usesIdentityPorts()
 		return nil
 	case len(s.guessed) > 0:
 		s.unnamed = fmt.Errorf("the mesh's trust domain is unknown, because namespace %s has no ConfigMap istio; set settings.identity.trustDomain", r.options.RootNamespace)
@@ -76,6 +78,18 @@ func (r *reconciler) checkNaming(ctx context.Context, s *state) error {
 		return err
 	}
 	return fmt.Errorf("the brokers do not know the controller as %s; set settings.identity.trustDomain, or principalName in rbacSync.clusters, to match them", s.self)
+}
+
+// usesIdentityPorts reports whether the controller connects without credentials, and only to ports that
+// are set up for mesh identity.
+func (r *reconciler) usesIdentityPorts() bool {
+	addresses, _ := clientconfig.Parse(r.cluster.Bootstrap, 0) // without any, discover selects such ports
+	for _, at := range addresses {
+		if !slices.Contains(r.options.IdentityPorts, at.Port) {
+			return false
+		}
+	}
+	return r.cluster.CommandConfig == ""
 }
 
 // keepOtherDomains counts the controller's ACLs as declared if they only differ from a declared one in

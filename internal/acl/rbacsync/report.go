@@ -1,6 +1,7 @@
 package rbacsync
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -27,6 +28,7 @@ const (
 	reasonNotOwned   = "NotOwned"
 	reasonDenied     = "Denied"
 	reasonOtherACL   = "AlsoAllowed"
+	reasonRequested  = "AccessRequested"
 )
 
 // repeatWarnings is shorter than the hour for which the API server keeps Events.
@@ -36,7 +38,7 @@ const repeatWarnings = 50 * time.Minute
 type notice struct{ reason, note string }
 
 func (n notice) isWarning() bool {
-	return !slices.Contains([]string{reasonApplied, reasonRevoked, reasonShadow, reasonOtherACL}, n.reason)
+	return !slices.Contains([]string{reasonApplied, reasonRevoked, reasonShadow, reasonOtherACL, reasonRequested}, n.reason)
 }
 
 // reported records the last Events of an object, so that an idle round writes none.
@@ -45,6 +47,8 @@ type reported struct {
 	declared, notices string
 	at                time.Time
 	acls              []access.Binding
+	// effects are the notices that do not come from a problem in the object.
+	effects []notice
 }
 
 func fingerprint(values ...any) string {
@@ -53,26 +57,23 @@ func fingerprint(values ...any) string {
 	return string(hash.Sum(nil))
 }
 
-// report records an Event on each object whose result has changed. failed is the round's error.
-func (r *reconciler) report(s *state, failed error) {
-	var e *effects
-	if failed == nil {
-		e = newEffects(s, r.options.Shadow)
-	}
+// report records an Event on each object whose result has changed. e is nil if the round failed.
+func (r *reconciler) report(s *state, e *effects, failed error) {
 	next, warned := make(map[string]reported, len(s.Outcomes)), 0
 	for _, outcome := range s.Outcomes {
 		last, notices := r.reported[outcome.Object.UID], problemsOf(outcome)
-		now := reported{declared: fingerprint(outcome.ACLs, notices), at: time.Now(), acls: outcome.ACLs}
+		now := reported{declared: fingerprint(outcome.ACLs, approved(outcome), notices), at: time.Now(), acls: outcome.ACLs}
 		switch {
 		case failed == nil:
-			notices = append(notices, e.of(outcome)...)
-			now.notices = fingerprint(notices)
+			now.effects = e.of(outcome)
+			now.notices = fingerprint(notices, now.effects)
 		case now.declared == last.declared: // an outage changes nothing for it
 			next[outcome.Object.UID] = last
 			continue
 		default:
-			notices = append(notices, notice{reasonNotApplied, "the ACLs could not be read or written, and will be retried: " + failed.Error()})
+			now.effects = []notice{{reasonNotApplied, "the ACLs could not be read or written, and will be retried: " + failed.Error()}}
 		}
+		notices = append(notices, now.effects...)
 		warns := slices.ContainsFunc(notices, notice.isWarning)
 		if warns {
 			warned++
@@ -140,6 +141,24 @@ func newEffects(s *state, shadow bool) *effects {
 	return e
 }
 
+// actual returns the ACLs that Kafka has after the round, without receipts.
+func (e *effects) actual() []access.Binding {
+	if e.shadow {
+		return slices.DeleteFunc(slices.Clone(e.current), access.Binding.IsReceipt)
+	}
+	return e.after.Bindings()
+}
+
+// approved returns the ACLs that a binding has requested, and that other bindings grant.
+func approved(outcome *kafkaroles.Outcome) (acls []access.Binding) {
+	for _, one := range outcome.Requests {
+		if one.Approved {
+			acls = append(acls, one.ACL)
+		}
+	}
+	return acls
+}
+
 // of returns the Events for the ACLs of one object.
 func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
 	var applied []access.Binding
@@ -156,6 +175,15 @@ func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
 			notices = addNotice(notices, n)
 		}
 	}
+	for _, b := range approved(outcome) {
+		if kafkaroles.Allows(e.after.WithPartitionACLs(), b) {
+			applied = append(applied, b)
+		} else if n, ok := e.caveat(b); ok && n.reason == reasonDenied {
+			notices = addNotice(notices, n)
+		} else {
+			notices = addNotice(notices, withheld(b, cmp.Or(e.plan.Withheld[b], errApprovalNotApplied)))
+		}
+	}
 	switch {
 	case len(applied) > 0 && e.shadow:
 		return append(notices, notice{reasonShadow, fmt.Sprintf("shadow mode would add %d of %s", missing, describe(applied))})
@@ -166,6 +194,8 @@ func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
 	}
 	return notices
 }
+
+var errApprovalNotApplied = errors.New("the owner has approved it, but its binding is not applied, or a Deny ACL overrides part of it")
 
 // withheld explains why a declared ACL is not added.
 func withheld(b access.Binding, why error) notice {

@@ -18,6 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 )
@@ -37,12 +38,15 @@ type reconciler struct {
 	options *Options
 	cluster Cluster
 	// reader is not cached.
-	reader  client.Reader
-	mapper  meta.RESTMapper
-	metrics *Metrics
-	log     *slog.Logger
-	events  *eventWriter
-	publish func(rbacstatus.Cluster)
+	reader      client.Reader
+	mapper      meta.RESTMapper
+	metrics     *Metrics
+	log         *slog.Logger
+	events      *eventWriter
+	publish     func(rbacstatus.Cluster)
+	publishTeam func(cluster string, byNamespace map[string]*teamstatus.Cluster)
+	// audit is nil unless the audit log is on.
+	audit *auditLog
 	// clusterIDs maps the ID of each Kafka cluster to the name under which it is reconciled.
 	clusterIDs *sync.Map
 
@@ -54,6 +58,7 @@ type reconciler struct {
 	listed    time.Time
 	unchanged atomic.Bool
 	removals  removals
+	ledger    ledger
 	// rejected holds the changes that Kafka has rejected, until retryRejected. Sending them in every
 	// round would let one Role slow down all rounds.
 	rejected      map[access.Binding]error
@@ -64,12 +69,19 @@ type reconciler struct {
 	// messages that would otherwise repeat in every round.
 	reported map[string]reported
 	logged   struct{ owners, shadow string }
+	// announced holds the time of the last Event for each open request.
+	announced map[string]time.Time
 }
 
 // state is what a round has found.
 type state struct {
 	*kafkaroles.Result
 	bindings []*kafkaroles.Binding
+	// alsoFor lists the other Kafka clusters that an object is for.
+	alsoFor map[*kafkaroles.Object][]string
+	// principal and meshIdentity are as in teamstatus.Cluster.
+	principal    string
+	meshIdentity bool
 	// self is the controller's principal under mesh identity. guessed holds the principals that depend on a
 	// trust domain that is only Istio's default, and unnamed is set unless the brokers confirm it.
 	self    string
@@ -104,7 +116,12 @@ var errDeniesUnknown = errors.New("the Deny ACLs in a Role's annotation cannot b
 func (r *reconciler) round(ctx context.Context) (next time.Time, err error) {
 	s, err := r.reconcile(ctx)
 	if s != nil && ctx.Err() == nil {
-		r.report(s, err)
+		var e *effects
+		if err == nil {
+			e = newEffects(s, r.options.Shadow)
+		}
+		r.report(s, e, err)
+		r.publishTeams(s, e)
 	}
 	if err != nil {
 		r.finish(err, false)
@@ -151,10 +168,12 @@ func (r *reconciler) reconcile(ctx context.Context) (*state, error) {
 		r.unchanged.Store(false)
 		return nil, errors.Join(unavailable, err)
 	}
+	s.current, s.exists = current, setOf(current)
+	r.ledger.declare(s)
 	if r.removals.forget(s); unavailable != nil {
 		return s, unavailable
 	}
-	s.current, s.exists = current, setOf(current)
+	r.observe(s.exists)
 	if err = r.apply(ctx, s); err != nil {
 		r.disconnect()
 	}
@@ -190,6 +209,7 @@ func (r *reconciler) declared(ctx context.Context) (*state, error) {
 	target := r.options.target(r.cluster, trustDomain)
 	account := target.Account
 	s := &state{bindings: objects.Bindings, self: account(r.options.Namespace, r.options.Account), guessed: map[string]bool{}}
+	s.principal = account(teamstatus.AnyNamespace, teamstatus.AnyAccount)
 	target.Account = func(namespace, name string) string {
 		principal := account(namespace, name)
 		if !known {
@@ -199,24 +219,8 @@ func (r *reconciler) declared(ctx context.Context) (*state, error) {
 	}
 	s.Result = objects.Resolve(target)
 	s.declared = setOf(s.ACLs())
-	for _, other := range r.options.Clusters {
-		if other.Name != r.cluster.Name {
-			s.excuse(objects.Resolve(r.options.target(other, trustDomain)))
-		}
-	}
+	s.compareWith(objects, r.cluster.Name, &r.options.Config, trustDomain)
 	return s, nil
-}
-
-// excuse drops the complaints about delegation for objects that are valid on another cluster.
-func (s *state) excuse(other *kafkaroles.Result) {
-	notDelegated := func(p *kafkaroles.Problem) bool { return p.Reason == kafkaroles.NotDelegated }
-	valid := map[*kafkaroles.Object]bool{}
-	for _, outcome := range other.Outcomes {
-		valid[outcome.Object] = !slices.ContainsFunc(outcome.Problems, notDelegated)
-	}
-	s.Outcomes = slices.DeleteFunc(s.Outcomes, func(outcome *kafkaroles.Outcome) bool {
-		return valid[outcome.Object] && len(outcome.ACLs) == 0 && slices.ContainsFunc(outcome.Problems, notDelegated)
-	})
 }
 
 // apply plans the changes and, unless it is in shadow mode, makes them.
@@ -224,7 +228,7 @@ func (r *reconciler) apply(ctx context.Context, s *state) (err error) {
 	if err := r.checkNaming(ctx, s); err != nil {
 		return err
 	}
-	if s.operators, err = r.userOperator(ctx); err != nil {
+	if s.operators, err = r.userOperator(ctx, s); err != nil {
 		return err
 	}
 	wanted := slices.DeleteFunc(slices.Collect(maps.Keys(s.declared)), func(b access.Binding) bool {
@@ -238,6 +242,9 @@ func (r *reconciler) apply(ctx context.Context, s *state) (err error) {
 	if !r.options.Shadow {
 		if err := s.plan.Apply(ctx, r.kafka); err != nil {
 			return r.withAdvice(err)
+		}
+		if !s.plan.Empty() {
+			r.observe(setOf(s.plan.After()))
 		}
 	}
 	for b, why := range s.plan.Rejected {

@@ -30,6 +30,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/kube"
 )
 
@@ -86,12 +87,25 @@ func Run(ctx context.Context, options *Options) error {
 func setUp(m manager.Manager, options *Options, metrics *Metrics) error {
 	events := newEventWriter(m.GetClient(), options)
 	status := rbacstatus.NewWriter(m.GetClient(), m.GetAPIReader(), options.Namespace, options.Name, options.Shadow, options.interval, options.Logger)
+	var named []teamstatus.Cluster
+	for _, cluster := range options.Clusters {
+		named = append(named, teamstatus.Cluster{Name: cluster.Name, Namespace: cluster.Namespace})
+	}
+	teams := teamstatus.NewWriter(m.GetClient(), m.GetAPIReader(), options.Name, named, options.Logger)
+	var audit *auditLog
+	if options.AuditLog {
+		audit = &auditLog{to: options.Output, queue: make(chan *auditEvent, auditQueue)}
+		if err := m.Add(audit); err != nil {
+			return err
+		}
+	}
 	clusters, seen := reconcilers{}, &sync.Map{}
 	var all []reconcile.Request
 	for _, cluster := range options.Clusters {
 		clusters[cluster.Name] = &reconciler{
 			options: options, cluster: cluster, reader: m.GetAPIReader(), mapper: m.GetRESTMapper(), metrics: metrics,
 			log: options.Logger.With("kafka", cluster.Name), events: events, publish: status.Record, clusterIDs: seen, removals: removals{},
+			publishTeam: teams.Record, audit: audit,
 		}
 		all = append(all, reconcile.Request{NamespacedName: client.ObjectKey{Name: cluster.Name}})
 	}
@@ -122,7 +136,7 @@ func setUp(m manager.Manager, options *Options, metrics *Metrics) error {
 			}
 			return nil
 		})),
-		m.Add(events), m.Add(status),
+		m.Add(events), m.Add(status), m.Add(teams),
 		// A restart cannot fix an unavailable Kafka cluster or API server.
 		m.AddHealthzCheck("process", healthz.Ping), m.AddReadyzCheck("process", healthz.Ping),
 	} {

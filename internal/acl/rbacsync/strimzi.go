@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -44,8 +45,8 @@ func (all userOperators) objection(principal string) error {
 }
 
 // userOperator returns the User Operators of this Kafka cluster: that of the Kafka resource whose
-// Service is the bootstrap address, or else all in the namespace.
-func (r *reconciler) userOperator(ctx context.Context) (all userOperators, err error) {
+// Service is the bootstrap address, or else all in the namespace. It also notes if that resource has mesh identity.
+func (r *reconciler) userOperator(ctx context.Context, s *state) (all userOperators, err error) {
 	resources, err := r.list(ctx, surroundings.StrimziKafka, r.cluster.Namespace)
 	if err != nil {
 		return nil, err
@@ -63,6 +64,9 @@ func (r *reconciler) userOperator(ctx context.Context) (all userOperators, err e
 		root, err := document.ParseJSON(text)
 		if err != nil {
 			return nil, fmt.Errorf("reading Kafka %s: %w", resource.GetName(), err)
+		}
+		if config := operator.Config(root); len(resources) == 1 && config != nil && config.HasMeshIdentity() && slices.Contains(config.SuperUsers(), s.self) {
+			s.meshIdentity = r.usesIdentityPorts()
 		}
 		operator := userOperator{strimzi.ReadUserOperator(ctx, root, r.cluster.Namespace, surroundings.None{}), resource.GetName(), map[string]bool{}}
 		if operator.UserOperator == nil || !strimzi.ManagesACLs(root) {

@@ -23,6 +23,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/kafka"
 )
 
@@ -43,9 +44,10 @@ type world struct {
 	ownClusterRight access.Operations
 	// rejects is the name of the resource on which Kafka adds no ACL.
 	rejects string
-	// next and status are the results of the last round.
+	// next, status and teams are the results of the last round.
 	next   time.Time
 	status rbacstatus.Cluster
+	teams  map[string]*teamstatus.Cluster
 }
 
 var errDown = errors.New("connection refused")
@@ -69,6 +71,7 @@ func newWorld(t *testing.T, config string) *world {
 		options: options, cluster: parsed.Clusters[0], reader: w, mapper: mapper, metrics: NewMetrics(), log: options.Logger,
 		events: newEventWriter(nil, options), clusterIDs: &sync.Map{}, bootstrap: []string{"main-kafka-bootstrap.bus:9092"},
 		removals: removals{}, publish: func(status rbacstatus.Cluster) { w.status = status },
+		publishTeam: func(_ string, entries map[string]*teamstatus.Cluster) { w.teams = entries },
 	}
 	t.Cleanup(w.r.events.queue.ShutDown)
 	return w
