@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -106,7 +107,9 @@ func ReadState(ctx context.Context, config *rest.Config, names Names) (*Cluster,
 		return nil, err
 	}
 	c := &Cluster{Cluster: state, Address: config.Host, reader: reader, names: names, namespaces: map[string]namespaceMetadata{}}
-	if err := c.readNamespaces(ctx); err != nil {
+	if err := c.readNamespaces(ctx); apierrors.IsForbidden(err) && fallback.Of(ctx) != nil {
+		return nil, fmt.Errorf("reading namespaces: %w; you may not read namespace %s either, so name your own with -n", err, strings.Join(fallback.Of(ctx).Namespaces(), " or "))
+	} else if err != nil {
 		return nil, fmt.Errorf("reading namespaces: %w", err)
 	}
 	for _, step := range []struct {
@@ -124,7 +127,9 @@ func ReadState(ctx context.Context, config *rest.Config, names Names) (*Cluster,
 		}
 	}
 	for _, name := range names.Namespaces {
-		if _, ok := c.namespaces[name]; !ok {
+		if err := fallback.Of(ctx).Missed(surroundings.NamespaceKind.Resource(), name); err != nil {
+			return nil, fmt.Errorf("reading namespace %s is forbidden; ask for its view role", name)
+		} else if _, ok := c.namespaces[name]; !ok {
 			return nil, fmt.Errorf("namespace %[2]s not found in the cluster at %[1]s", config.Host, name)
 		}
 	}
@@ -151,16 +156,26 @@ func (c *Cluster) watch(ctx context.Context) error {
 		case <-ticker.C:
 		}
 	}
-	if !c.Synced() {
+	if !c.Synced() && fallback.Of(ctx).Missed(surroundings.NamespaceKind.Resource(), "") == nil {
 		return errors.New("cannot watch namespaces; check the permission to list and watch them, and try again")
 	}
 	return nil
 }
 
 func (c *Cluster) readNamespaces(ctx context.Context) error {
-	return c.each(ctx, corev1.SchemeGroupVersion.WithKind("Namespace"), metav1.NamespaceAll, func(object *unstructured.Unstructured) error {
-		c.namespaces[object.GetName()] = namespaceMetadata{object.GetLabels(), object.GetAnnotations()}
+	add := func(object *corev1.Namespace) error {
+		c.namespaces[object.Name] = namespaceMetadata{object.Labels, object.Annotations}
 		return nil
+	}
+	return fallback.Of(ctx).List(surroundings.NamespaceKind.Resource(), func(name string) error {
+		if name == metav1.NamespaceAll {
+			return kube.Each(ctx, c.reader, &corev1.NamespaceList{}, pageSize, add)
+		}
+		var object corev1.Namespace
+		if err := c.reader.Get(ctx, client.ObjectKey{Name: name}, &object); err != nil {
+			return err
+		}
+		return add(&object)
 	})
 }
 
@@ -221,12 +236,18 @@ func (c *Cluster) eachObject(ctx context.Context, kind schema.GroupVersionKind, 
 }
 
 func (c *Cluster) eachObjectIn(ctx context.Context, kind schema.GroupVersionKind, namespaces []string, do func(raw []byte) error) error {
-	if len(namespaces) == 0 {
-		namespaces = []string{metav1.NamespaceAll}
-	}
-	for _, namespace := range namespaces {
+	list := func(namespace string) error {
 		if err := c.each(ctx, kind, namespace, withJSON(do)); err != nil {
 			return fmt.Errorf("reading objects of kind %s: %w", kind.Kind, err)
+		}
+		return nil
+	}
+	if len(namespaces) == 0 {
+		return fallback.Of(ctx).List(surroundings.Kind{Group: kind.Group, Name: kind.Kind}.Resource(), list)
+	}
+	for _, namespace := range namespaces {
+		if err := list(namespace); err != nil {
+			return err
 		}
 	}
 	return nil

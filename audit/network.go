@@ -8,10 +8,10 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
@@ -25,15 +25,15 @@ func (c *Cluster) ObjectsOf(ctx context.Context, kind surroundings.Kind) (all []
 	if meta.IsNoMatchError(err) {
 		return nil, nil
 	}
-	if err == nil {
-		err = c.each(ctx, mapping.GroupVersionKind, metav1.NamespaceAll, withJSON(func(raw []byte) error {
-			root, err := document.ParseJSON(raw)
-			all = append(all, surroundings.Object{Root: root})
-			return err
-		}))
-	}
 	if err != nil {
 		return nil, fmt.Errorf("reading objects of kind %s: %w", kind.Name, err)
+	}
+	if err := c.eachObjectIn(ctx, mapping.GroupVersionKind, nil, func(raw []byte) error {
+		root, err := document.ParseJSON(raw)
+		all = append(all, surroundings.Object{Root: root})
+		return err
+	}); err != nil {
+		return nil, err
 	}
 	return all, nil
 }
@@ -48,6 +48,8 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 	if apierrors.IsForbidden(err) && len(c.names.Namespaces) > 0 {
 		unlisted = append(unlisted, podsElsewhereUnread)
 		requests, err = c.podGroups(ctx, c.names.Namespaces)
+	} else if fallback.Of(ctx).Missed("pods", "") != nil {
+		unlisted = append(unlisted, podsElsewhereUnread)
 	}
 	if err != nil {
 		return nil, err

@@ -1,12 +1,14 @@
 package surroundings
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -18,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/kube/fallback"
 )
 
 // Cluster implements Surroundings for a live cluster. It watches the resources in kinds and the
@@ -31,6 +34,8 @@ type Cluster struct {
 	timeout time.Duration
 	recent  configMapCache
 	failed  fetchFailures
+	// fallback comes from the context of Start.
+	fallback atomic.Pointer[fallback.Scope]
 }
 
 // NewCluster returns a Cluster, which must be started before it has any data. istiod is the control
@@ -69,6 +74,7 @@ func NewCluster(config *rest.Config, istiod string, timeout time.Duration, log *
 
 // Start runs the watches until the context is canceled.
 func (c *Cluster) Start(ctx context.Context) error {
+	c.fallback.Store(fallback.Of(ctx))
 	var running sync.WaitGroup
 	for _, w := range c.watches {
 		running.Go(func() { w.run(ctx) })
@@ -189,6 +195,12 @@ func (c *Cluster) Object(ctx context.Context, kind Kind, namespace, name string)
 	case w.missing():
 		return Object{}, Absent
 	case !synced:
+		own, ok := c.own(ctx, w, cmp.Or(namespace, name))
+		if object := Named(own, name); object.Root != nil {
+			return object, Found
+		} else if ok {
+			return object, Absent
+		}
 		return Object{}, Unknown
 	}
 	if object, ok := store.get(namespace, name); ok {
@@ -217,14 +229,15 @@ func (c *Cluster) fetch(ctx context.Context, resource schema.GroupVersionResourc
 }
 
 // Objects reads from the cache.
-func (c *Cluster) Objects(_ context.Context, kind Kind, namespace string) (objects []Object, complete bool) {
+func (c *Cluster) Objects(ctx context.Context, kind Kind, namespace string) (objects []Object, complete bool) {
 	w := c.watches[kind]
 	if w == nil {
 		return nil, false
 	}
 	store, synced := w.synced()
 	if !synced {
-		return nil, w.missing()
+		objects, complete = c.own(ctx, w, namespace)
+		return objects, complete || w.missing()
 	}
 	found := store.in(namespace)
 	slices.SortFunc(found, func(a, b *stripped) int { return strings.Compare(a.Name, b.Name) })

@@ -37,11 +37,13 @@ func (c *Cluster) Settled() bool {
 }
 
 // gaps implements gapReporter.
-func (c *Cluster) gaps(_ context.Context, kind Kind, namespace string) []Gap {
+func (c *Cluster) gaps(ctx context.Context, kind Kind, namespace string) []Gap {
 	switch w := c.watches[kind]; {
 	case w != nil:
 		if err := w.failure(); err != nil {
-			return []Gap{ListGap(kind, err)}
+			if _, ok := c.own(ctx, w, namespace); !ok {
+				return []Gap{ListGap(kind, err)}
+			}
 		}
 	case kind == ConfigMapKind:
 		return c.failed.get(scope{kind, namespace})
@@ -50,6 +52,10 @@ func (c *Cluster) gaps(_ context.Context, kind Kind, namespace string) []Gap {
 			return []Gap{failureGap("the mesh config", "list configmaps in namespace "+c.istiod, err)}
 		}
 		return c.failed.get(scope{kind, c.istiod})
+	case c.fallback.Load() != nil:
+		if err := c.fallback.Load().Missed(kind.Resource(), namespace); err != nil {
+			return []Gap{ListGap(kind, err)}
+		}
 	}
 	return nil
 }

@@ -33,6 +33,10 @@ type watch struct {
 	// namespace and name restrict the watch to one object. Both are empty to watch all.
 	namespace, name string
 
+	// own holds the results of Cluster.own by namespace.
+	readOwn sync.Once
+	own     map[string][]Object
+
 	mu       sync.Mutex
 	informer cache.SharedIndexInformer
 	// current is the resource that informer watches.

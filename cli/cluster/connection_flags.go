@@ -3,9 +3,11 @@ package cluster
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/internal/cli/app"
@@ -59,6 +61,8 @@ func (l *ConnectionFlags) Look(ctx context.Context, a *app.App) (*audit.Cluster,
 	if a.SettingsFile == "" {
 		used, ok, err := audit.ServersSettings(ctx, config, l.Names.MutatingConfiguration)
 		switch {
+		case apierrors.IsForbidden(err):
+			a.Warn(errors.New("cannot read the webhook's settings, so the defaults apply; pass them with --settings, or ask for permission to get its MutatingWebhookConfiguration and ConfigMaps"))
 		case err != nil:
 			a.Warn(fmt.Errorf("cannot read the webhook's settings, so the defaults apply; pass them with --settings: %w", err))
 		case ok:

@@ -2,6 +2,7 @@
 package connections
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -10,6 +11,8 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/kube/fallback"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 )
@@ -99,6 +102,10 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	}
 	if err := q.checkProbeFlags(asked); err != nil {
 		return err
+	}
+	if len(q.files) == 0 {
+		client, _ := objectref.Parse(asked.client, q.Namespace) // find reports the error
+		ctx = fallback.With(ctx, cmp.Or(client.Namespace, q.Namespace, q.connection.Cluster.Namespace()))
 	}
 	environments, problems, err := q.environments(ctx)
 	if err != nil {

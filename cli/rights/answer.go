@@ -3,10 +3,12 @@ package rights
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
@@ -81,7 +83,11 @@ func (q *canIOptions) remedy(all *inventory.Set, index *access.Index, who access
 	if who.Principal == access.Anonymous && q.as != "" {
 		return "give the client an identity; a Role for " + access.Anonymous + " would admit every client that does not authenticate"
 	}
-	place, err := q.selected().PlaceRole(all, who.Principal, q.account, "")
+	team := ""
+	if all.Hidden != nil && !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return !kafkaroles.Delegable(need.Resource) }) {
+		team = all.Inventory.Limited.Namespace
+	}
+	place, err := q.selected().PlaceRole(all, who.Principal, q.account, team)
 	if err != nil {
 		return "grant it with sluice acl grant; " + err.Error()
 	}

@@ -117,6 +117,7 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) (err error) {
 	case (q.principal == "") == (q.as == ""):
 		return errNoClient
 	}
+	ctx = withFallback(ctx, &q.connection, q.Namespace, q.client.Namespace)
 	all, err := q.loadFor(ctx)
 	if err != nil {
 		return err
@@ -157,8 +158,11 @@ func (q *canIOptions) finish(result canIResult) error {
 	return nil
 }
 
-// settleAnswer returns an error if the answer of can-i depends on uncertain ACLs.
+// settleAnswer returns an error if the answer of can-i depends on hidden or uncertain ACLs.
 func (q *canIOptions) settleAnswer(all *inventory.Set, principal string, request access.Request) error {
+	if !all.Decides(request)(principal) {
+		return fmt.Errorf("the answer for %s is unknown: %w", principal, all.Hidden)
+	}
 	who := access.Requester{Principal: principal, Host: q.host}
 	if q.host == "" && all.Proxied {
 		who.Host = pods.ProxyAddress

@@ -132,6 +132,7 @@ func (q *canIOptions) checkAccount(all *inventory.Set) error {
 	case len(found) > 0 || slices.ContainsFunc(all.Bindings, func(b access.Binding) bool {
 		return strings.HasSuffix(b.Principal, "/ns/"+account.Namespace+"/sa/"+account.Name)
 	}):
+	case inv.Limited != nil && account.Namespace != inv.Limited.Namespace:
 	case !inv.HasNamespace(account.Namespace) && inv.Services != nil:
 		q.Warn(fmt.Errorf("namespace %s is not in the input; --as %s is read as its service account %s", account.Namespace, q.as, account.Name))
 	default:
@@ -159,7 +160,7 @@ func onlyMatch[T any](inv *inventory.Inventory, wanted objectref.Ref, found []T,
 	case len(found) == 1:
 		return found[0], nil
 	case len(found) == 0 && inv.Roles.Live:
-		return none, noPodsError(wanted)
+		return none, noPodsError(inv, wanted)
 	case len(found) == 0:
 		return none, fmt.Errorf("%s %s not found in the manifests%s; add it with -f or --context-file", wanted.Kind, wanted.Name, wanted.Where())
 	}
@@ -169,7 +170,10 @@ func onlyMatch[T any](inv *inventory.Inventory, wanted objectref.Ref, found []T,
 	return none, fmt.Errorf("the input defines %s several times; pass one definition, or render one overlay with -k", names[0])
 }
 
-func noPodsError(wanted objectref.Ref) error {
+func noPodsError(inv *inventory.Inventory, wanted objectref.Ref) error {
+	if inv.Limited != nil && wanted.Namespace != inv.Limited.Namespace {
+		return fmt.Errorf("%s was not found from namespace %s; check its name, or %s", wanted, inv.Limited.Namespace, inv.Limited.Missing)
+	}
 	return fmt.Errorf("%s has no running pods%s; check its name and --namespace", wanted, wanted.Where())
 }
 

@@ -24,7 +24,7 @@ import (
 // grantOptions holds the flags of acl grant, which names a request and a client as can-i does.
 type grantOptions struct {
 	canIOptions
-	roleNamespace string
+	roleNamespace, request string
 }
 
 func aclGrant(a *app.App) *cobra.Command {
@@ -44,6 +44,9 @@ Both objects go in Kafka's namespace. Sluice finds that and the client's service
 account in the cluster, or in the manifests of -f and -k. It needs neither with
 --as sa/NAME, -n and --cluster NAMESPACE/NAME.
 
+With --request, it prints the objects that approve another team's request for a
+name of namespace -n. "sluice acl status" lists those requests.
+
 Exit codes:
   0  the objects were printed
   2  invalid usage or unreadable input`,
@@ -60,10 +63,16 @@ Exit codes:
 
   # Grant a name that is delegated to your team's namespace
   sluice acl grant produce shop.orders --as sa/till -n shop \
-    --cluster kafka/events --role-namespace shop`,
+    --cluster kafka/events --role-namespace shop
+
+  # Approve a request
+  sluice acl grant --request billing/5d41402abc4b2a76b9719d91 -n shop`,
 		ValidArgsFunction:     g.completeQuestion,
 		DisableFlagsInUseLine: true,
 		RunE:                  app.Running(g.run),
+		Args: func(command *cobra.Command, arguments []string) error {
+			return checkApproval(command.LocalFlags(), arguments)
+		},
 	}
 	g.aclsFlag(command)
 	g.kubeconfigFlags(command)
@@ -75,8 +84,9 @@ Exit codes:
 	g.addClientFlags(command)
 	g.addRunFlags(command)
 	flags := command.Flags()
-	flags.StringVar(&g.roleNamespace, "role-namespace", "", "`NAMESPACE` for both objects, if the names are delegated to it (default: Kafka's)")
+	flags.StringVar(&g.roleNamespace, "role-namespace", "", "`NAMESPACE` for both objects, to grant its delegated names or request others (default: Kafka's)")
 	flags.StringVar(&g.ClusterLabel, "cluster-label", "", "limit the binding to the Kafka cluster with this `NAME` in rbacSync.clusters (default: only if needed)")
+	flags.StringVar(&g.request, "request", "", "approve the request with this `ID` from sluice acl status")
 	app.Choose(command, &g.output, "output", "o", "output format: `yaml|json`", "yaml", "json")
 	return command
 }
@@ -84,6 +94,9 @@ Exit codes:
 var errNoKafkaNamespace = errors.New("cannot determine Kafka's namespace, where the Role belongs; name it with --cluster NAMESPACE/NAME, or add the brokers' manifests with -f")
 
 func (g *grantOptions) run(ctx context.Context, arguments []string) error {
+	if g.request != "" {
+		return g.approve(ctx)
+	}
 	request, err := g.parseQuestion(arguments)
 	if err != nil {
 		return err
@@ -94,6 +107,7 @@ func (g *grantOptions) run(ctx context.Context, arguments []string) error {
 	if (g.principal == "") == (g.as == "") {
 		return errNoClient
 	}
+	ctx = withFallback(ctx, &g.connection, g.roleNamespace, g.Namespace, g.client.Namespace)
 	all, err := g.loadAny(ctx)
 	if err != nil {
 		return err
@@ -127,13 +141,17 @@ func (g *grantOptions) run(ctx context.Context, arguments []string) error {
 	if err != nil {
 		return err
 	}
-	if place.Subject.Kind == "ServiceAccount" && place.Subject.Name == topology.DefaultAccount {
-		doubts = append(doubts, fmt.Errorf("this grants to every pod in namespace %s that has no service account of its own; give the client one first", place.Subject.Namespace))
-	}
 	for _, doubt := range slices.Concat(place.Doubts, doubts) {
 		g.Warn(doubt)
 	}
+	g.warnOfDefault(place.Subject)
 	return g.writeManifest(manifest)
+}
+
+func (g *grantOptions) warnOfDefault(subject access.RoleSubject) {
+	if subject.Kind == "ServiceAccount" && subject.Name == topology.DefaultAccount {
+		g.Warn(fmt.Errorf("this grants to every pod in namespace %s that has no service account of its own; give the client one first", subject.Namespace))
+	}
 }
 
 // loadAny reads the files or the cluster. Unlike can-i, it needs no ACLs, and it does without the
@@ -160,7 +178,9 @@ func (g *grantOptions) loadAny(ctx context.Context) (*inventory.Set, error) {
 		if client, err := find(all.Inventory, g.client); err == nil && g.client.IsWorkload() && g.client.Namespace == "" {
 			g.Warn(fmt.Errorf("%s is not in namespace %s, so this grants to %s", g.as, preferred, client.Object))
 		}
-		return all, g.choose(all)
+		if err = g.choose(all); err == nil || all.Inventory.Limited == nil {
+			return all, err
+		}
 	}
 	_, unconfigured := g.connection.Cluster.Config()
 	switch {
@@ -175,8 +195,7 @@ func (g *grantOptions) loadAny(ctx context.Context) (*inventory.Set, error) {
 		}
 	}
 	settings, err := g.Settings()
-	all.Inventory = &inventory.Inventory{Roles: inventory.RoleSource{KafkaNamespaces: settings.Roles.Namespaces}}
-	return all, err
+	return &inventory.Set{Inventory: &inventory.Inventory{Roles: inventory.RoleSource{KafkaNamespaces: settings.Roles.Namespaces}}}, err
 }
 
 // grantee returns the principal to bind, or sets g.account.
@@ -191,7 +210,7 @@ func (g *grantOptions) grantee(all *inventory.Set) (string, error) {
 		if err := g.checkAccount(all); err != nil {
 			return "", fmt.Errorf("--as: %w", err)
 		}
-		if inv.HasNamespace(g.client.Namespace) && len(matching(g.client, inv.Accounts())) == 0 {
+		if inv.Limited == nil && inv.HasNamespace(g.client.Namespace) && len(matching(g.client, inv.Accounts())) == 0 {
 			g.Warn(fmt.Errorf("found no workload with service account %s/%s; check its name and --namespace", g.client.Namespace, g.client.Name))
 		}
 		return "", nil

@@ -51,6 +51,21 @@ func holdersOfRequest(all *inventory.Set, request access.Request) (items []holde
 	return append(items, others...)
 }
 
+// markHidden makes the items unknown that ACLs which the user may not see could change.
+func markHidden(all *inventory.Set, request access.Request, items []holder) []holder {
+	decides := all.Decides(request)
+	for i := range items {
+		if item := &items[i]; !decides(item.Principal) {
+			reason := "unknown: " + all.Hidden.Error()
+			if item.Allowed || item.Partitions != nil {
+				reason = item.Reason + ", but otherwise " + reason
+			}
+			*item = holder{Principal: item.Principal, Unknown: true, Reason: reason}
+		}
+	}
+	return items
+}
+
 func sortedSet(texts []string) []string {
 	slices.Sort(texts)
 	return slices.Compact(texts)

@@ -2,6 +2,7 @@ package rights
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
@@ -20,6 +21,9 @@ func (q *canIOptions) checkList(arguments []string) error {
 func (q *canIOptions) listPermissions(all *inventory.Set, principal string) error {
 	if q.rejected != nil {
 		return q.rejected
+	}
+	if !all.ShowsAll(principal) {
+		return fmt.Errorf("the permissions of %s are unknown: %w", principal, all.Hidden)
 	}
 	q.printWarnings(all)
 	if all.HasPartitionGrants() {

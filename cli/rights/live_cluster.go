@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/objects"
@@ -70,6 +72,12 @@ func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, conn
 	for _, pod := range pods {
 		problems = append(problems, addObject(ctx, inv, p, pod, true))
 		inv.NoteController(ctx, pod.Root, workload.Identify(pod.Root).Namespace)
+	}
+	if err := noteLimits(ctx, inv, connection); err != nil {
+		return nil, err
+	}
+	if inv.Limited != nil && err == nil {
+		problems = slices.DeleteFunc(problems, apierrors.IsForbidden)
 	}
 	inv.DropDuplicateListeners()
 	inv.Rejection = traceRejection(ctx, func() (*pipeline.Network, error) {
@@ -194,7 +202,7 @@ func (r *aclOptions) finishCluster(all *inventory.Set) error {
 		return err
 	}
 	switch {
-	case all.Undecided != nil:
+	case all.Undecided != nil, all.Hidden != nil:
 	case all.Managed:
 		if slices.ContainsFunc(all.Inventory.Brokers, func(one *inventory.BrokerConfig) bool {
 			return r.MatchesCluster(one.Cluster) && one.UserOperator != nil && one.UserOperator.SparesWildcard != mesh.No
@@ -218,10 +226,14 @@ func loadRoles(ctx context.Context, inv *inventory.Inventory, live *audit.Cluste
 			inv.Roles.Add(nil, object.Root, "")
 		}
 		if err != nil {
-			inv.Roles.Unread = []error{fmt.Errorf("the ACLs that Roles declare are unknown: %w; use --live to read the brokers' ACLs", err)}
+			inv.Roles.Unread = rolesUnread(err)
 		}
 		if err != nil || len(inv.Roles.Roles) == 0 {
 			return
 		}
 	}
+}
+
+func rolesUnread(err error) []error {
+	return []error{fmt.Errorf("the ACLs that Roles declare are unknown: %w; use --live to read the brokers' ACLs", err)}
 }

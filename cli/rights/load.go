@@ -135,7 +135,7 @@ func (q *canIOptions) addRunning(all *inventory.Set, running *inventory.Inventor
 	}
 	for _, one := range q.workloads() {
 		if !isOperatorClient(one) && !hasClient(inv, one) {
-			return noPodsError(one)
+			return noPodsError(inv, one)
 		}
 	}
 	return nil

@@ -13,8 +13,10 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -125,11 +127,14 @@ func accountPrincipals(inv *inventory.Inventory, account verdict.Object, to app.
 		}
 		one := principalJSON{
 			Object: account, To: listener.Addresses[0].String(), Listener: listener.Listener,
-			Principal: listener.Account(account.Namespace, account.Name), Because: "the mesh authenticates the service account of a pod in the mesh",
+			Principal: inv.Naming(listener)(account.Namespace, account.Name), Because: "the mesh authenticates the service account of a pod in the mesh",
 		}
 		if !slices.Contains(all, one) {
 			all = append(all, one)
 		}
+	}
+	if len(all) == 0 && inv.Limited != nil {
+		return []principalJSON{{Object: account, Because: hiddenBrokers(inv)}}
 	}
 	return all
 }
@@ -188,12 +193,40 @@ func principalsOf(inv *inventory.Inventory, client *pipeline.Client, to app.Addr
 			all = append(all, one)
 		}
 	}
+	return append(all, hiddenEndpoints(inv, client, to)...)
+}
+
+func hiddenBrokers(inv *inventory.Inventory) string {
+	return "it depends on brokers that are not visible from namespace " + inv.Limited.Namespace + "; " + inv.Limited.Missing
+}
+
+// hiddenEndpoints returns an unknown principal for each address whose brokers the user may not see.
+func hiddenEndpoints(inv *inventory.Inventory, client *pipeline.Client, to app.Address) (all []principalJSON) {
+	if inv.Limited == nil {
+		return nil
+	}
+	addresses := slices.DeleteFunc(slices.Clone(client.Dials), func(at links.Address) bool { return client.UsageOf(at).Protocol != links.Kafka })
+	if to.Host != "" {
+		addresses = []links.Address{links.Address(to)}
+	}
+	for _, at := range addresses {
+		if address := app.Address(at); len(inv.EndpointsOf(client, at)) == 0 {
+			all = append(all, principalJSON{Object: client.Object, To: address.String(), Because: hiddenBrokers(inv)})
+		}
+	}
 	return all
 }
 
 // identityAt returns a client's identity on a listener, unless its connection is rejected first.
 func identityAt(inv *inventory.Inventory, client *pipeline.Client, listener *pods.ClientListener, to inventory.Endpoint) pipeline.ClientIdentity {
 	identity := pipeline.Arrive(client, listener, inv.Users())
+	switch account := objectref.AccountOf(client.Account()); {
+	case !inventory.IsReported(listener) || identity.Refused:
+	case listener.By != pods.KnownByMesh || client.Sidecar() == mesh.No: // an ambient client depends on the brokers' pods
+		identity = pipeline.ClientIdentity{Because: hiddenBrokers(inv)}
+	case identity.Principal != "":
+		identity.Principal = inv.Naming(listener)(account.Namespace, account.Name)
+	}
 	if !identity.Refused && inv.Rejection != nil && to.Written.Host != "" {
 		if because, fix := inv.Rejection(client, to); because != "" {
 			return pipeline.ClientIdentity{Refused: true, Because: because, Fix: fix}
@@ -205,7 +238,7 @@ func identityAt(inv *inventory.Inventory, client *pipeline.Client, listener *pod
 // emptyResultError explains why no principal was found.
 func emptyResultError(inv *inventory.Inventory, to app.Address) error {
 	switch {
-	case len(inv.Listeners) == 0:
+	case len(inv.Listeners) == 0 && inv.Limited == nil:
 		return errors.New("no brokers with known listeners found; add their manifests with --context-file")
 	case to.Host != "":
 		return fmt.Errorf("--to: no broker listener found at %s; add the manifests of the brokers and their Service with --context-file", to.String())

@@ -90,6 +90,7 @@ func (p *principalOptions) loadRunning(ctx context.Context, inv *inventory.Inven
 	if len(wanted) == 0 {
 		candidates = []objectref.Ref{{Namespace: p.Namespace}}
 	}
+	ctx = withFallback(ctx, &p.connection, candidates[0].Namespace, p.Namespace)
 	if _, err := loadCluster(ctx, inv, p.App, &p.connection, candidates...); err != nil {
 		return fmt.Errorf("%w; to read manifests instead, pass them with -f", err)
 	}
@@ -113,7 +114,7 @@ func (p *principalOptions) unseen(inv *inventory.Inventory, wanted objectref.Ref
 	case !known:
 		return nil, fmt.Errorf("%s is neither a file nor a workload: namespace %s is not in the input", wanted, wanted.Namespace)
 	case inv.Roles.Live:
-		return nil, noPodsError(wanted)
+		return nil, noPodsError(inv, wanted)
 	default:
 		return nil, fmt.Errorf("%s is neither a file nor a workload%s of the manifests", wanted, wanted.Where())
 	}

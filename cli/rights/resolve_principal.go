@@ -97,7 +97,7 @@ func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name
 			continue
 		}
 		if listener.By == pods.KnownByMesh {
-			principals, meshed = append(principals, listener.Account(namespace, name)), append(meshed, listener)
+			principals, meshed = append(principals, inv.Naming(listener)(namespace, name)), append(meshed, listener)
 		} else {
 			other = listener
 		}
@@ -109,6 +109,8 @@ func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name
 		}
 		q.account = accountSubject(namespace, name)
 		return only(principals)
+	case inv.Limited != nil && (other == nil || inventory.IsReported(other)):
+		return "", fmt.Errorf("the principal of service account %s/%s is unknown: %s", namespace, name, hiddenBrokers(inv))
 	case other == nil:
 		return "", fmt.Errorf("the principal of service account %s/%s depends on the brokers' manifests; add them with --context-file", namespace, name)
 	case other.By == pods.KnownUnseen:
@@ -134,7 +136,7 @@ func (q *canIOptions) checkWorkloadsOf(inv *inventory.Inventory, namespace, name
 				namespace, name, one.client.Object, one.Because, one.Fix)
 		case one.Principal == "":
 			return fmt.Errorf("cannot determine the principal of %s, which uses service account %s/%s: %s; to check only the ACLs, use --principal %s",
-				one.client.Object, namespace, name, one.Because, listeners[0].Account(namespace, name))
+				one.client.Object, namespace, name, one.Because, inv.Naming(listeners[0])(namespace, name))
 		}
 	}
 	return nil
@@ -162,7 +164,7 @@ func (q *canIOptions) arrivals(inv *inventory.Inventory, account string, listene
 			if i := slices.IndexFunc(used, func(one inventory.Endpoint) bool { return one.Listener == listener }); i >= 0 {
 				referring = append(referring, arrival{identityAt(inv, client, &at, used[i]), client})
 			} else {
-				others = append(others, arrival{pipeline.Arrive(client, &at, nil), client})
+				others = append(others, arrival{identityAt(inv, client, &at, inventory.Endpoint{}), client})
 			}
 		}
 	}

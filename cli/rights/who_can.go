@@ -43,7 +43,7 @@ lines match a name, the one with the longest prefix applies.`,
 		ValidArgsFunction:     r.completeQuestion,
 		DisableFlagsInUseLine: true,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			if all {
+			if ctx = withFallback(ctx, &r.connection, r.Namespace); all {
 				return r.listAll(ctx, arguments, output == "json")
 			}
 			return r.listHolders(ctx, arguments, output == "json")
@@ -73,6 +73,9 @@ func (r *questionOptions) listAll(ctx context.Context, arguments []string, asJSO
 		return err
 	}
 	r.printWarnings(all)
+	if all.Hidden != nil {
+		r.Warn(fmt.Errorf("further permissions are unknown: %w", all.Hidden))
+	}
 	if all.HasPartitionGrants() {
 		r.warnOfSupport(all.Partitions)
 	}
@@ -89,7 +92,7 @@ type holder struct {
 	// Partitions lists those that grants allow, if the whole topic is not allowed.
 	Partitions []int32 `json:"partitions,omitempty"`
 	// Unknown is true if the principal is allowed only if the brokers have partition ACLs on, and the
-	// input does not show that.
+	// input does not show that, or if the user may not see its ACLs.
 	Unknown bool `json:"unknown,omitempty"`
 }
 
@@ -148,7 +151,7 @@ func (r *questionOptions) listHolders(ctx context.Context, arguments []string, a
 	}
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	var rows [][]string
-	for _, item := range holdersOfRequest(all, request) {
+	for _, item := range markHidden(all, request, holdersOfRequest(all, request)) {
 		if asJSON {
 			if err := list.Add(item); err != nil {
 				return err

@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 )
@@ -21,12 +22,16 @@ func (inv *Inventory) NoteController(ctx context.Context, pod *document.Node, na
 		return
 	}
 	for _, one := range config.Clusters {
-		if !slices.Contains(inv.Roles.Managed, one) {
-			inv.Roles.Managed = append(inv.Roles.Managed, one)
-		}
-		if !slices.Contains(inv.Roles.KafkaNamespaces, one.Namespace) {
-			inv.Roles.KafkaNamespaces = append(slices.Clone(inv.Roles.KafkaNamespaces), one.Namespace)
-		}
+		inv.Roles.manage(one)
+	}
+}
+
+func (s *RoleSource) manage(cluster clientconfig.ControllerCluster) {
+	if !slices.Contains(s.Managed, cluster) {
+		s.Managed = append(s.Managed, cluster)
+	}
+	if !slices.Contains(s.KafkaNamespaces, cluster.Namespace) {
+		s.KafkaNamespaces = append(slices.Clone(s.KafkaNamespaces), cluster.Namespace)
 	}
 }
 
@@ -59,7 +64,8 @@ func (sel *Selection) calledByController(inv *Inventory) (names []pods.ClusterNa
 		managed = []clientconfig.ControllerCluster{{Namespace: namespace, Name: namespace}}
 	}
 	for _, cluster := range managed {
-		if cluster.Name != name {
+		// If the brokers are hidden, only their Service shows their own name.
+		if cluster.Name != name && (inv.Limited == nil || !strings.HasPrefix(cluster.Bootstrap, name+".") && strimzi.ClusterAt(cluster.Bootstrap) != name) {
 			continue
 		}
 		for _, one := range inv.brokersOf(cluster) {

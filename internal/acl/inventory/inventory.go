@@ -27,6 +27,8 @@ type Inventory struct {
 	Grants          []Source
 	OperatorClients []OperatorClient
 	Roles           RoleSource
+	// Limited is set if only one namespace of the Kubernetes cluster could be read.
+	Limited *Limits
 	// Rejection returns why the brokers reject a client according to the connection tracer, or "". It may
 	// be nil.
 	Rejection func(*links.Client, Endpoint) (because, fix string)

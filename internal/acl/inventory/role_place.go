@@ -155,7 +155,7 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 	for _, need := range request.Needs {
 		acls = append(acls, access.Binding{Pattern: need.Pattern, Principal: who.Principal, Host: access.Anywhere, Operation: need.Operation})
 	}
-	if doubts, err = p.checkDelegated(source, acls); err != nil {
+	if doubts, err = p.checkDelegated(all.Inventory, acls); err != nil {
 		return nil, err
 	}
 	trial := &Set{Inventory: all.Inventory, Objects: all.Objects}
@@ -178,7 +178,7 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 	if all.Config.AllowIfNone {
 		doubts = append(doubts, errors.New("the brokers have allow.everyone.if.no.acl.found=true, so a resource's first ACL locks out all other clients; the controller withholds it without rbacSync.allowClosing"))
 	}
-	if source.Live && len(source.Managed) == 0 && !slices.Contains(source.KafkaNamespaces, p.target.Namespace) {
+	if source.Live && all.Inventory.Limited == nil && len(source.Managed) == 0 && !slices.Contains(source.KafkaNamespaces, p.target.Namespace) {
 		doubts = append(doubts, fmt.Errorf("found no Roles controller for namespace %s; install it with sluice install --set rbacSync.enabled=true, or use sluice acl apply", p.target.Namespace))
 	} else if len(source.Managed) > 0 && len(source.managedIn(p.target.Namespace)) == 0 {
 		doubts = append(doubts, fmt.Errorf("the Roles controller manages no Kafka cluster in namespace %s; add it to rbacSync.clusters", p.target.Namespace))
@@ -187,9 +187,15 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 }
 
 // checkDelegated is the part of CheckGrant for a Role outside Kafka's namespace.
-func (p *RolePlace) checkDelegated(source *RoleSource, acls []access.Binding) (doubts []error, err error) {
-	if p.Namespace == p.target.Namespace {
+func (p *RolePlace) checkDelegated(inv *Inventory, acls []access.Binding) (doubts []error, err error) {
+	source := &inv.Roles
+	switch {
+	case inv.Limited != nil && p.Namespace != inv.Limited.Namespace:
+		return []error{fmt.Errorf("these objects are for the administrators of namespace %s; to grant or request the access yourself, add --role-namespace %s", p.Namespace, inv.Limited.Namespace)}, nil
+	case p.Namespace == p.target.Namespace:
 		return nil, nil
+	case inv.Limited != nil:
+		return []error{fmt.Errorf("this grants the names that are delegated to %s, and requests those of other teams; sluice acl status -n %[1]s shows the result", p.Namespace)}, nil
 	}
 	err = source.CheckDelegated(p.target, p.Namespace, acls)
 	request, isRequest := errors.AsType[*kafkaroles.RequestError](err)

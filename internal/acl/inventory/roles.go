@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 )
@@ -30,6 +32,15 @@ type RoleSource struct {
 
 // AddRoles adds the ACLs that Roles declare for the chosen Kafka cluster.
 func (sel *Selection) AddRoles(all *Set) error {
+	if all.Inventory.Limited != nil && all.Inventory.Roles.Live {
+		if done, err := sel.addReportedACLs(all); done {
+			return err
+		}
+	}
+	return sel.addDeclared(all)
+}
+
+func (sel *Selection) addDeclared(all *Set) error {
 	source := &all.Inventory.Roles
 	all.Doubts = append(all.Doubts, source.Unread...)
 	if !slices.ContainsFunc(source.Roles, func(role *kafkaroles.Role) bool { return !role.Context }) || len(source.Unread) > 0 {
@@ -77,12 +88,32 @@ func (sel *Selection) AddRoles(all *Set) error {
 		sel.caution(all, fmt.Errorf("%s grants nothing, because no RoleBinding in the input refers to it", unbound[0]))
 	}
 	declared := result.ACLs()
+	sel.doubtDelegation(all, target)
 	all.hasRoles = true
 	if source.Live && len(declared) > 0 {
 		all.Doubts = append(all.Doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
 	}
 	all.Bindings = append(all.Bindings, sel.sparedByStrimzi(all, declared)...)
 	return joinDistinct(problems)
+}
+
+// doubtDelegation makes the ACLs of teams uncertain if the files have nothing from Kafka's namespace, where
+// their delegations would be.
+func (sel *Selection) doubtDelegation(all *Set, target kafkaroles.Target) {
+	source := &all.Inventory.Roles
+	if !sel.Weighs || source.Live || all.Described || slices.Contains(source.Namespaces(), target.Namespace) {
+		return
+	}
+	for _, team := range source.Namespaces() {
+		if slices.Contains(source.KafkaNamespaces, team) {
+			continue
+		}
+		own := target
+		own.Namespace = team
+		acls := slices.DeleteFunc(source.Resolve(own).ACLs(), func(b access.Binding) bool { return b.Deny || !kafkaroles.Delegable(b.Resource) })
+		all.Uncertain = append(all.Uncertain, aclsource.Uncertain{ACLs: acls, Why: fmt.Errorf(
+			"the input does not show which names namespace %s delegates to %s; add its Roles and RoleBindings, or omit the files to ask the cluster", target.Namespace, team)})
+	}
 }
 
 // caution reports an assumption about Roles. A command that changes ACLs does not act on one.
@@ -179,6 +210,9 @@ func (sel *Selection) kafkaNamespace(all *Set) (string, error) {
 			return candidates[0], nil
 		}
 	}
+	if all.Inventory.Limited != nil && source.Live { // a team's own Roles do not show where Kafka is
+		return "", nil
+	}
 	namespaces := source.Namespaces()
 	if delegating := source.DelegatingNamespaces(); len(delegating) == 1 {
 		namespaces = delegating
@@ -203,10 +237,10 @@ func (sel *Selection) AccountNaming(all *Set, kafkaNamespace string) (func(names
 		if listener.By != pods.KnownByMesh || listener.Brokers.Namespace != kafkaNamespace || sel.BrokersNaming != nil {
 			continue
 		}
-		if naming != nil && naming("a", "b") != listener.Account("a", "b") && sel.TrustDomain == "" {
+		if naming != nil && naming("a", "b") != all.Inventory.Naming(listener)("a", "b") && sel.TrustDomain == "" {
 			return nil, fmt.Errorf("the brokers in namespace %s differ in their trust domain or %s; pass the manifests of one Kafka cluster", kafkaNamespace, identity.NameProperty)
 		}
-		naming = listener.Account
+		naming = all.Inventory.Naming(listener)
 	}
 	if naming != nil && sel.TrustDomain == "" {
 		return naming, nil

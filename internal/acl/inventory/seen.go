@@ -62,6 +62,7 @@ func (inv *Inventory) Named() (all []verdict.Object) {
 // AddRunning adds the namespaces of the Kubernetes cluster's inventory, and what it shows of the Roles
 // controller. It adds no Roles, because the ACLs come from elsewhere.
 func (inv *Inventory) AddRunning(running *Inventory) {
+	inv.Limited = running.Limited
 	for namespace := range running.namespaces {
 		inv.See(verdict.Object{}, namespace)
 	}

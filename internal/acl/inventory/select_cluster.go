@@ -51,6 +51,9 @@ func (sel *Selection) Choose(all *Set) error {
 	case len(clusters) > 1:
 		return fmt.Errorf("the objects belong to several Kafka clusters (%s); select one with --cluster", strings.Join(clusters, ", "))
 	case sel.Cluster != "" && len(clusters) == 0 && sel.flagTarget(inv) == aclsource.Target{} && inv.namesClusters():
+		if inv.Limited != nil {
+			return fmt.Errorf("--cluster: Kafka cluster %s is not visible from namespace %s; use a name that sluice acl status shows, or %s", sel.Cluster, inv.Limited.Namespace, inv.Limited.Missing)
+		}
 		return fmt.Errorf("--cluster: Kafka cluster %s not found in the manifests", sel.Cluster)
 	}
 	var chosen pods.ClusterName

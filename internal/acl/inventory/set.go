@@ -33,6 +33,11 @@ type Set struct {
 	Doubts []error
 	// Uncertain holds the ACLs that may or may not be in force. They are not in Bindings.
 	Uncertain []aclsource.Uncertain
+	// Hidden is set if the user may not see all ACLs. isComplete, if set, reports whether those of a principal
+	// are visible even so, and showsDenies is true if the Deny ACLs that restrict the visible ones are.
+	Hidden      error
+	isComplete  func(principal string) bool
+	showsDenies bool
 	// hasRoles is true if the input has Roles with ACLs.
 	hasRoles bool
 	// Declared is true if the set comes from manifests, and Described if they include the brokers.

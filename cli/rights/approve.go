@@ -1,0 +1,69 @@
+package rights
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
+)
+
+// checkApproval rejects all that looks as if it would narrow the grant of --request.
+func checkApproval(flags *pflag.FlagSet, arguments []string) (err error) {
+	if !flags.Changed("request") {
+		return nil
+	}
+	flags.VisitAll(func(flag *pflag.Flag) {
+		if flag.Changed && !slices.Contains([]string{"request", "namespace", "output", "kubeconfig", "kube-context", "context"}, flag.Name) {
+			err = fmt.Errorf("--request grants exactly what was requested, so it takes no --%s", flag.Name)
+		}
+	})
+	if len(arguments) > 0 {
+		return errors.New("--request grants exactly what was requested, so it takes no verb or resource")
+	}
+	return err
+}
+
+// approve prints a Role and a binding for each service account in the request of --request.
+func (g *grantOptions) approve(ctx context.Context) error {
+	reader, err := connect(ctx, g.connection.Cluster)
+	if err != nil {
+		return err
+	}
+	owner := cmp.Or(g.Namespace, g.connection.Cluster.Namespace())
+	status, err := teamstatus.Read(ctx, reader, owner)
+	if err != nil {
+		return err
+	}
+	open := openRequests(status)
+	at := slices.IndexFunc(open, func(one openRequest) bool { return one.ID == g.request })
+	if at < 0 {
+		return fmt.Errorf("namespace %s has no open request with the ID %q, which changes with the request; sluice acl status -n %[1]s shows the current IDs", owner, g.request)
+	}
+	request := &open[at]
+	var manifests []string
+	for _, account := range slices.Sorted(maps.Keys(request.Accounts)) {
+		grant := kafkaroles.Grant{Namespace: owner, Subject: accountSubject(request.Namespace, account)}
+		if len(status.Clusters) > 1 {
+			grant.Cluster = request.Cluster
+		}
+		for _, b := range request.Accounts[account] {
+			grant.Needs = append(grant.Needs, access.Requirement{Operation: b.Operation, Pattern: b.Pattern})
+		}
+		manifest, err := grant.Manifest()
+		if err != nil {
+			return fmt.Errorf("the request cannot be approved until namespace %s corrects it: %w", request.Namespace, err)
+		}
+		g.warnOfDefault(grant.Subject)
+		manifests = append(manifests, manifest)
+	}
+	return g.writeManifest(strings.Join(manifests, "---\n"))
+}
