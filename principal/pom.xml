@@ -110,7 +110,7 @@
       <id>kafka-4.3</id>
       <properties>
         <kafka.version>4.3.1</kafka.version>
-        <test>BrokerTest,ClientsBrokerTest,CountingAuthorizerTest,FeatureTest,MeshPrincipalBuilderTest,ObserverTest,OldProducersBrokerTest,PartitionAclsBrokerTest</test>
+        <test>AuditLogBrokerTest,BrokerTest,ClientsBrokerTest,CountingAuthorizerTest,FeatureTest,MeshPrincipalBuilderTest,ObserverTest,OldProducersBrokerTest,PartitionAclsBrokerTest</test>
       </properties>
     </profile>
   </profiles>

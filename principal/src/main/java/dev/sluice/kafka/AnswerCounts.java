@@ -36,8 +36,7 @@ final class AnswerCounts {
             for (int i = 0; i < answers.size(); i++) {
                 Action action = actions.get(i);
                 AuthorizationResult answer = answers.get(i);
-                boolean denied = answer == AuthorizationResult.DENIED;
-                if ((denied ? action.logIfDenied() : action.logIfAllowed()) && !isProbe(action)) {
+                if (isAudited(action, answer)) {
                     count(clients, counts, context, action.resourcePattern().resourceType(), action.resourcePattern().name(), answer);
                     if (firstUses != null) {
                         firstUses.record(context, action, answer);
@@ -66,6 +65,10 @@ final class AnswerCounts {
                 }
             }
         });
+    }
+
+    static boolean isAudited(Action action, AuthorizationResult answer) {
+        return (answer == AuthorizationResult.DENIED ? action.logIfDenied() : action.logIfAllowed()) && !isProbe(action);
     }
 
     /** Authorizer.authorizeByResourceType detects super users with a made-up resource that no request refers to. */

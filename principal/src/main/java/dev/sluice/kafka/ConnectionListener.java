@@ -8,13 +8,13 @@ interface ConnectionListener {
      */
     ConnectionListener NONE = new ConnectionListener() {
         @Override
-        public void accepted() {}
+        public void accepted(MeshPrincipal client) {}
 
         @Override
         public void refused(Refusal refusal, String peerHost) {}
     };
 
-    void accepted();
+    void accepted(MeshPrincipal client);
 
     /**
      * Records a rejection.

@@ -2,7 +2,7 @@ package dev.sluice.kafka;
 
 import java.lang.management.ManagementFactory;
 
-/** Counts connections and logs rejections for all listeners in this JVM. */
+/** Counts and logs the connections of all listeners in this JVM. */
 final class Connections implements ConnectionListener {
     static final Connections INSTANCE = new Connections(new ConnectionCounts(), RefusalLog.toLogger());
 
@@ -20,13 +20,15 @@ final class Connections implements ConnectionListener {
     }
 
     @Override
-    public void accepted() {
+    public void accepted(MeshPrincipal client) {
         counts.accepted();
+        AuditLog.connections().accepted(client);
     }
 
     @Override
     public void refused(Refusal refusal, String peerHost) {
         counts.refused(refusal.reason());
         refusals.refused(refusal, peerHost);
+        AuditLog.connections().refused(refusal, peerHost);
     }
 }

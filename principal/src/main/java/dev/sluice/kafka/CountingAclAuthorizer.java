@@ -26,6 +26,7 @@ public final class CountingAclAuthorizer implements Authorizer {
     private static final String ACL_AUTHORIZER = "kafka.security.authorizer.AclAuthorizer";
 
     private final AnswerCounts counts = new AnswerCounts();
+    private final AuthorizerAudit audit = new AuthorizerAudit();
     private final Authorizer delegate;
 
     /**
@@ -46,6 +47,7 @@ public final class CountingAclAuthorizer implements Authorizer {
     public void configure(Map<String, ?> properties) {
         delegate.configure(properties);
         counts.configure(properties);
+        audit.configure(properties);
         if (FeaturesConfig.read(properties).partitionAcls()) {
             Feature.PARTITION_ACLS.turnOff("they need KRaft, and this broker uses ZooKeeper");
         }
@@ -55,13 +57,16 @@ public final class CountingAclAuthorizer implements Authorizer {
     public List<AuthorizationResult> authorize(AuthorizableRequestContext context, List<Action> actions) {
         List<AuthorizationResult> answers = delegate.authorize(context, actions);
         counts.answered(context, actions, answers);
-        return answers;
+        return audit.answered(context, actions, answers);
     }
 
     @Override
     public AuthorizationResult authorizeByResourceType(AuthorizableRequestContext context, AclOperation operation, ResourceType type) {
         AuthorizationResult answer = delegate.authorizeByResourceType(context, operation, type);
         counts.answeredForAny(context, type, answer);
+        if (answer == AuthorizationResult.DENIED) {
+            audit.record(log -> log.denied(context, operation, type, null));
+        }
         return answer;
     }
 
@@ -72,12 +77,16 @@ public final class CountingAclAuthorizer implements Authorizer {
 
     @Override
     public List<? extends CompletionStage<AclCreateResult>> createAcls(AuthorizableRequestContext context, List<AclBinding> acls) {
-        return delegate.createAcls(context, acls);
+        List<? extends CompletionStage<AclCreateResult>> results = delegate.createAcls(context, acls);
+        audit.record(log -> log.creating(context, acls, results));
+        return results;
     }
 
     @Override
     public List<? extends CompletionStage<AclDeleteResult>> deleteAcls(AuthorizableRequestContext context, List<AclBindingFilter> filters) {
-        return delegate.deleteAcls(context, filters);
+        List<? extends CompletionStage<AclDeleteResult>> results = delegate.deleteAcls(context, filters);
+        audit.record(log -> log.deleting(context, results));
+        return results;
     }
 
     @Override
@@ -92,6 +101,7 @@ public final class CountingAclAuthorizer implements Authorizer {
 
     @Override
     public void close() throws IOException {
+        audit.close();
         delegate.close();
     }
 }

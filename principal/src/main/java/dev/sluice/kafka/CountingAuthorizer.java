@@ -6,25 +6,30 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.metadata.authorizer.StandardAcl;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
+import org.apache.kafka.server.authorizer.AclCreateResult;
+import org.apache.kafka.server.authorizer.AclDeleteResult;
 import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 
 /**
  * Kafka's StandardAuthorizer, extended to count requests by client and result, and optionally to allow
- * single partitions. Use {@link CountingAclAuthorizer} in ZooKeeper mode.
+ * single partitions and write the audit log. Use {@link CountingAclAuthorizer} in ZooKeeper mode.
  */
 public final class CountingAuthorizer extends StandardAuthorizer {
     /** A constant, so that using it does not load StandardAuthorizer, which clients lack. */
     static final String NAME = "dev.sluice.kafka.CountingAuthorizer";
 
     private final AnswerCounts counts = new AnswerCounts();
+    private final AuthorizerAudit audit = new AuthorizerAudit();
     /** Null unless partition ACLs are on. */
     private volatile PartitionAcls partitions;
 
@@ -35,6 +40,7 @@ public final class CountingAuthorizer extends StandardAuthorizer {
     public void configure(Map<String, ?> properties) {
         super.configure(properties);
         counts.configure(properties);
+        audit.configure(properties);
         partitions = PartitionAcls.start(properties, KafkaVersion.running());
     }
 
@@ -65,6 +71,20 @@ public final class CountingAuthorizer extends StandardAuthorizer {
     }
 
     @Override
+    public List<? extends CompletionStage<AclCreateResult>> createAcls(AuthorizableRequestContext context, List<AclBinding> acls) {
+        List<? extends CompletionStage<AclCreateResult>> results = super.createAcls(context, acls);
+        audit.record(log -> log.creating(context, acls, results));
+        return results;
+    }
+
+    @Override
+    public List<? extends CompletionStage<AclDeleteResult>> deleteAcls(AuthorizableRequestContext context, List<AclBindingFilter> filters) {
+        List<? extends CompletionStage<AclDeleteResult>> results = super.deleteAcls(context, filters);
+        audit.record(log -> log.deleting(context, results));
+        return results;
+    }
+
+    @Override
     public void completeInitialLoad() {
         if (partitions != null) {
             partitions.loaded();
@@ -74,6 +94,7 @@ public final class CountingAuthorizer extends StandardAuthorizer {
 
     @Override
     public void close() throws IOException {
+        audit.close();
         if (partitions != null) {
             partitions.close();
         }
@@ -94,6 +115,9 @@ public final class CountingAuthorizer extends StandardAuthorizer {
             } else {
                 answers.add(AuthorizationResult.ALLOWED);
                 counts.granted(context, action, grants);
+                if (action.logIfAllowed()) {
+                    audit.record(log -> log.decided(context, action, AuthorizationResult.ALLOWED));
+                }
             }
         }
         return answers;
@@ -102,13 +126,16 @@ public final class CountingAuthorizer extends StandardAuthorizer {
     private List<AuthorizationResult> askKafka(AuthorizableRequestContext context, List<Action> actions) {
         List<AuthorizationResult> answers = super.authorize(context, actions);
         counts.answered(context, actions, answers);
-        return answers;
+        return audit.answered(context, actions, answers);
     }
 
     @Override
     public AuthorizationResult authorizeByResourceType(AuthorizableRequestContext context, AclOperation operation, ResourceType type) {
         AuthorizationResult answer = super.authorizeByResourceType(context, operation, type);
         counts.answeredForAny(context, type, answer);
+        if (answer == AuthorizationResult.DENIED) {
+            audit.record(log -> log.denied(context, operation, type, null));
+        }
         return answer;
     }
 }

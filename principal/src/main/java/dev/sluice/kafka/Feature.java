@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
  */
 enum Feature {
     OLD_PRODUCERS("old-producers"),
-    PARTITION_ACLS("partition-acls");
+    PARTITION_ACLS("partition-acls"),
+    AUDIT_LOG("audit-log");
 
     private static final Logger log = LoggerFactory.getLogger(Feature.class);
 
@@ -61,6 +62,8 @@ enum Feature {
         }
         if (changed && this == OLD_PRODUCERS) {
             log.warn("Old producers are not translated: {}", why);
+        } else if (changed && this == AUDIT_LOG) {
+            log.warn("The audit log is turned off: {}", why);
         } else if (changed) {
             log.warn("Partition ACLs are turned off: {}", why);
         }

@@ -55,6 +55,7 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
         }
         lookedAt = System.nanoTime();
         rewriting = new Rewriting(properties);
+        AuditLog.checkAuthorizer(properties);
         Connections.INSTANCE.publish();
     }
 

@@ -50,6 +50,7 @@ public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
         }
         gate = new Gate(secrets, new Admission(config));
         rewriting = new Rewriting(properties);
+        AuditLog.checkAuthorizer(properties);
         Connections.INSTANCE.publish();
     }
 

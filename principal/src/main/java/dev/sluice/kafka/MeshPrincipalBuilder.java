@@ -77,13 +77,15 @@ public final class MeshPrincipalBuilder implements KafkaPrincipalBuilder, KafkaP
             throw new SSLPeerUnverifiedException("the listener has another ssl.engine.factory.class");
         }
         String source = context.clientAddress().getHostAddress();
+        MeshPrincipal client;
         try {
-            ofCertificate = CertificateIdentity.admit(session.getPeerCertificates(), admission, source).kafkaPrincipal();
+            client = CertificateIdentity.admit(session.getPeerCertificates(), admission, source);
         } catch (Refusal e) {
             Connections.INSTANCE.refused(e, source);
             throw new IllegalStateException(e.getMessage(), e);
         }
-        Connections.INSTANCE.accepted();
+        Connections.INSTANCE.accepted(client);
+        ofCertificate = client.kafkaPrincipal();
         return ofCertificate;
     }
 

@@ -58,7 +58,7 @@ final class ServerEngine extends PassThroughEngine {
                 rewrite(rewriter);
             }
             source.position(source.position() + header.length());
-            listener.accepted();
+            listener.accepted(client);
             return finish(header.length(), 0);
         } catch (Refusal e) {
             refusal = e;

@@ -9,6 +9,7 @@ final class Bytes {
     static final String ID = "spiffe://cluster.local/ns/payments/sa/checkout";
     static final String SECRET = "0123456789abcdef0123456789abcdef";
     static final String OTHER_SECRET = "fedcba9876543210fedcba9876543210";
+    static final MeshPrincipal CLIENT = new MeshPrincipal(SpiffeId.parse(ID), ID, "10.0.0.7:41312");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 

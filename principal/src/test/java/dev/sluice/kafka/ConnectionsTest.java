@@ -22,8 +22,8 @@ class ConnectionsTest {
         assertEquals(Reason.values().length + 1,
             server.queryNames(new ObjectName("dev.sluice.kafka:type=mesh-identity,*"), null).size());
 
-        connections.accepted();
-        connections.accepted();
+        connections.accepted(Bytes.CLIENT);
+        connections.accepted(Bytes.CLIENT);
         connections.refused(Refusal.of(Reason.NO_HEADER, ""), "10.0.0.1");
         assertEquals(2L, count(server, "outcome=accepted"));
         assertEquals(1L, count(server, "outcome=refused,reason=no-header"));

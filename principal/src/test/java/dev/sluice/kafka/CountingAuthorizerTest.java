@@ -38,10 +38,11 @@ class CountingAuthorizerTest {
     @ParameterizedTest
     @MethodSource("countingOnly")
     void aMissingClassTurnsCountingOffAndLeavesAuthorizationUnchanged(String missing) throws Exception {
+        Feature.AUDIT_LOG.turnOn(); // registers the gauge before the second copy of the plugin can
         try (CapturedLog log = new CapturedLog();
                 PluginLoader loader = new PluginLoader(Set.of(missing));
                 StandardAuthorizer authorizer = (StandardAuthorizer) loader.loadClass(CountingAuthorizer.class.getName()).getConstructor().newInstance()) {
-            start(authorizer, "orders");
+            start(authorizer, "orders", true);
             for (int request = 0; request < 2; request++) {
                 assertEquals(List.of(ALLOWED, DENIED), authorizer.authorize(producer, List.of(write("orders"), write("salaries"))));
                 assertEquals(ALLOWED, authorizer.authorizeByResourceType(producer, AclOperation.WRITE, ResourceType.TOPIC));
@@ -49,6 +50,7 @@ class CountingAuthorizerTest {
             }
             assertEquals(1, log.linesWith("Clients are not counted"));
             assertEquals(1, log.linesWith("NoClassDefFoundError: " + missing.replace('.', '/')));
+            assertEquals(1, log.linesWith("The audit log is turned off: the self-test failed"));
             assertEquals(0, series());
         }
     }
@@ -56,7 +58,7 @@ class CountingAuthorizerTest {
     @Test
     void kafkasProbeIsNotCountedButATopicOfTheSameNameIs() throws Exception {
         try (StandardAuthorizer authorizer = new CountingAuthorizer()) {
-            start(authorizer, "*");
+            start(authorizer, "*", false);
             assertEquals(ALLOWED, authorizer.authorizeByResourceType(producer, AclOperation.WRITE, ResourceType.TOPIC));
             assertEquals(0, series());
             authorizer.authorize(producer, List.of(write("hardcode")));
@@ -64,8 +66,8 @@ class CountingAuthorizerTest {
         }
     }
 
-    private void start(StandardAuthorizer authorizer, String writableTopic) throws Exception {
-        configure(authorizer, Map.of("node.id", "1"));
+    private void start(StandardAuthorizer authorizer, String writableTopic, boolean audited) throws Exception {
+        configure(authorizer, Map.of("node.id", "1", AuditConfig.LOG, audited));
         authorizer.addAcl(Uuid.randomUuid(),
             new StandardAcl(ResourceType.TOPIC, writableTopic, PatternType.LITERAL, "User:" + user, "*", AclOperation.WRITE, AclPermissionType.ALLOW));
         authorizer.completeInitialLoad();

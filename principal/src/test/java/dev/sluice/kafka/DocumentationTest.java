@@ -14,6 +14,7 @@ class DocumentationTest {
         new Page("plugin.md").check("identity-properties", table(IdentityConfig.definition()));
         new Page("plugin.md").check("clients-properties", table(ClientsConfig.definition()));
         new Page("plugin.md").check("features-properties", table(FeaturesConfig.definition()));
+        new Page("plugin.md").check("audit-properties", table(AuditConfig.definition()));
     }
 
     private static String table(ConfigDef definition) {

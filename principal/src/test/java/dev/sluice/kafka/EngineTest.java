@@ -34,7 +34,7 @@ class EngineTest {
 
     private final ConnectionListener listener = new ConnectionListener() {
         @Override
-        public void accepted() {
+        public void accepted(MeshPrincipal client) {
             accepted++;
         }
 

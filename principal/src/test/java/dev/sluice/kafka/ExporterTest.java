@@ -19,7 +19,7 @@ class ExporterTest {
     @Test
     void showsAcceptedAndRefusedConnectionsByReason() throws Exception {
         Connections.INSTANCE.publish();
-        Connections.INSTANCE.accepted();
+        Connections.INSTANCE.accepted(Bytes.CLIENT);
         String text = Exporter.text();
         List<String> lines = text.lines().filter(line -> line.startsWith("sluice_identity_")).sorted().collect(Collectors.toList());
         String series = lines.stream().map(line -> line.substring(0, line.lastIndexOf(' ')) + "\n").collect(Collectors.joining());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class KafkaApiTest {
     static final URL PLUGIN_CLASSES = Observer.class.getProtectionDomain().getCodeSource().getLocation();
 
-    /** Used only inside Observer.observe. CountingAuthorizerTest runs the plugin without each of them. */
+    /** Used only inside Observer.observe, or after the audit log's self-test. CountingAuthorizerTest runs the plugin without each of them. */
     static final Set<String> COUNTING_ONLY = Set.of("org.apache.kafka.common.protocol.ApiKeys");
 
     /** Found by reflection, or linked only inside a self-test. FeatureTest runs the plugin without each of them. */
@@ -77,7 +77,7 @@ class KafkaApiTest {
         if (PARTITION_ACLS_ONLY.contains(name)) {
             return "partition ACLs turn off";
         }
-        return COUNTING_ONLY.contains(name) ? "counting turns off" : "that plugin class cannot be used";
+        return COUNTING_ONLY.contains(name) ? "counting and the audit log turn off" : "that plugin class cannot be used";
     }
 
     private static Map<String, Set<String>> nonPublicUses() throws Exception {

@@ -54,6 +54,7 @@ class OperatorBrokerTest {
         }
         more.putAll(Map.of("listener.name.mesh.ssl.client.auth", "required", "listener.name.mesh.ssl.keystore.type", "JKS",
             "listener.name.mesh.ssl.keystore.location", directory.resolve("nowhere.jks").toString()));
+        more.putAll(Map.of("authorizer.class.name", CountingAuthorizer.NAME, AuditConfig.LOG, "true", AuditConfig.FILE, directory.resolve("audit").toString()));
         Map<String, Object> operator = new HashMap<>(tls);
         operator.putAll(Map.of("bootstrap.servers", "localhost:" + replication, "security.protocol", "SSL",
             "ssl.endpoint.identification.algorithm", ""));
@@ -68,6 +69,10 @@ class OperatorBrokerTest {
             ExecutionException refused = assertThrows(ExecutionException.class, () -> create(broker, BOB, "mine-too"));
             assertInstanceOf(TopicAuthorizationException.class, refused.getCause());
         }
+        AuditEvents events = AuditEvents.read(directory.resolve("audit"));
+        events.require("acl-created", "principal", "User:O=workload", "aclPrincipal", "User:" + ALICE);
+        events.require("admin", "principal", "User:" + ALICE, "operation", "Create", "resourceName", "mine");
+        events.require("denied", "principal", "User:" + BOB, "operation", "Create", "resourceName", "mine-too");
     }
 
     private static void create(Broker broker, String id, String topic) throws Exception {

@@ -52,7 +52,8 @@ class ZooKeeperBrokerTest {
         Properties properties = new Properties();
         properties.putAll(Map.of("zookeeper.connect", "localhost:" + zooKeeper, "broker.id", "1", "listeners", "PLAINTEXT://localhost:" + port,
             "log.dirs", directory.resolve("data").toString(), "authorizer.class.name", CountingAclAuthorizer.class.getName(),
-            "allow.everyone.if.no.acl.found", "true", "sluice.partition.acls", "true"));
+            "allow.everyone.if.no.acl.found", "true", "sluice.partition.acls", "true",
+            AuditConfig.LOG, "true", AuditConfig.FILE, directory.resolve("audit").toString()));
         Class<?> type = Class.forName("kafka.server.KafkaServer");
         Object broker = type.getConstructors()[0].newInstance(KafkaConfig.fromProps(properties), Time.SYSTEM, scala.Option.empty(), false);
         try {
@@ -69,6 +70,12 @@ class ZooKeeperBrokerTest {
             server.destroy();
             server.waitFor();
         }
+        AuditEvents events = AuditEvents.read(directory.resolve("audit"));
+        events.require("admin", "principal", "User:ANONYMOUS", "request", "CreateTopics");
+        events.require("acl-created", "aclPrincipal", "User:bob", "resourceName", "salaries");
+        events.require("denied", "operation", "Describe", "resourceName", "salaries", "podIP", null);
+        events.require("acl-deleted", "aclPrincipal", "User:bob", "resourceName", "salaries");
+        events.require("stop");
     }
 
     private static void refuse(Admin admin) throws Exception {
@@ -81,6 +88,7 @@ class ZooKeeperBrokerTest {
         ExecutionException e = assertThrows(ExecutionException.class,
             () -> admin.describeTopics(List.of("salaries")).allTopicNames().get(60, TimeUnit.SECONDS));
         assertInstanceOf(TopicAuthorizationException.class, e.getCause());
+        admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get(60, TimeUnit.SECONDS);
     }
 
     @Test
