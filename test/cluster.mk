@@ -144,9 +144,9 @@ e2e-old-producers: cluster ## Write with old producers and with partition ACLs i
 	$(e2e_test) -run TestOldProducersAndPartitionACLs . -args -old-producers -proof $(e2e_report)
 
 .PHONY: e2e-perf
-e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write bin/throughput.md
+e2e-perf: ## Compare the throughput of plaintext, TLS, the mesh, mesh identity and the audit log; write bin/throughput.md; PERF adds flags
 	@mkdir -p bin
-	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/bin/throughput.md
+	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/bin/throughput.md $(PERF)
 
 .PHONY: e2e-full
 e2e-full: e2e e2e-perf test-assets ## Run all end-to-end, performance and load tests

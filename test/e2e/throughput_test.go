@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -22,49 +23,65 @@ import (
 var (
 	rounds         = flag.Int("rounds", 0, "measure throughput, in so many rounds")
 	records        = flag.Int("records", 2_000_000, "records of 1 KiB to send and to read in each measurement")
+	throughputRows = flag.String("rows", allRows, "the transports whose throughput is measured")
+	warmUpRounds   = flag.Int("warm-up", -1, "rounds to discard first; by default, until no throughput rises")
 	throughputFile = flag.String("throughput", "", "`file` to write the measured throughput into")
 )
 
 // A transport is one way to connect a client to a broker.
 type transport struct {
-	name string
-	// meshed selects the namespace, and port and properties select the listener.
-	meshed     bool
+	row, name string
+	// setup selects the broker, and port and properties select the listener.
+	setup      perfSetup
 	port       int
 	properties string
 }
 
+// The audited one comes last, because it changes the webhook's settings for all later pods.
 var transports = []transport{
-	{name: throughput.Plaintext, port: 9092},
-	{name: throughput.KafkaTLS, port: 9094, properties: "/tls/client.properties"},
-	{name: throughput.Mesh, meshed: true, port: 9092},
+	{row: "plaintext", name: throughput.Plaintext, setup: perfOutside, port: 9092},
+	{row: "tls", name: throughput.KafkaTLS, setup: perfOutside, port: 9094, properties: "/tls/client.properties"},
+	{row: "mesh", name: throughput.Mesh, setup: perfMeshed, port: 9092},
+	{row: "identity", name: throughput.Identity, setup: perfIdentity, port: 9092},
+	{row: "audit", name: throughput.Audited, setup: perfAudited, port: 9092},
 }
+
+const allRows = "plaintext,tls,mesh,identity,audit"
 
 // coldest is the maximum number of warm-up rounds.
 const coldest = 6
 
 func TestThroughputOfPlaintextKafkaTLSAndTheMesh(t *testing.T) {
-	if *rounds == 0 {
+	if *rounds <= 0 {
 		t.Skip("measures nothing without -rounds")
 	}
-	namespaces := map[bool]string{}
-	for _, meshed := range []bool{false, true} {
-		namespace := newNamespace(t, without)
-		namespaces[meshed] = namespace
-		create(t, tlsSecret(t, namespace, "kafka.kafka."+namespace+".svc.cluster.local"))
-		apply(t, namespace, "throughput.yaml", map[string]any{"Version": kafkaNewest, "Meshed": meshed})
-		waitForLog(t, namespace, "kafka", "kafka", kraftStarted)
-		running(t, namespace, "client", "client")
+	asked := strings.Split(*throughputRows, ",")
+	chosen := slices.DeleteFunc(slices.Clone(transports), func(r transport) bool { return !slices.Contains(asked, r.row) })
+	if len(chosen) != len(asked) {
+		t.Fatalf("-rows %q has an unknown or repeated row; choose from %s", *throughputRows, allRows)
+	}
+	brokers := map[perfSetup]*perfBroker{}
+	for _, each := range chosen {
+		if brokers[each.setup] == nil {
+			brokers[each.setup] = startPerfBroker(t, each.setup)
+		}
 	}
 	var measured []throughput.Round
-	for cold := 0; cold == len(measured) || len(measured)-cold < *rounds; cold = throughput.Cold(measured) {
-		if cold == coldest {
+	cold := max(0, *warmUpRounds)
+	for len(measured)-cold < *rounds {
+		measured = append(measured, measureRound(t, chosen, brokers, len(measured)))
+		if *warmUpRounds >= 0 {
+			continue
+		}
+		if cold = throughput.Cold(measured); cold == coldest {
 			t.Fatalf("after %d rounds brokers still become faster: something else may keep the machine busy", cold)
 		}
-		measured = append(measured, measureRound(t, namespaces, len(measured)))
 	}
-	page := throughput.Page(measured, cores(t, namespaces[true], "kafka"), kafkaNewest, *records)
+	page := throughput.Page(measured, cold, cores(t, brokers[chosen[0].setup].namespace, "kafka"), kafkaNewest, *records)
 	t.Log("\n" + page)
+	for _, broker := range brokers {
+		broker.verifyRecording(t)
+	}
 	if *throughputFile != "" {
 		if err := os.WriteFile(*throughputFile, []byte(page), 0o644); err != nil {
 			t.Fatal(err)
@@ -72,17 +89,22 @@ func TestThroughputOfPlaintextKafkaTLSAndTheMesh(t *testing.T) {
 	}
 }
 
-// measureRound measures all transports back to back, so that background load affects them equally.
-func measureRound(t *testing.T, namespaces map[bool]string, number int) throughput.Round {
+// measureRound measures the transports back to back, so that background load affects them equally.
+// Each round starts with another one.
+func measureRound(t *testing.T, chosen []transport, brokers map[perfSetup]*perfBroker, number int) throughput.Round {
 	t.Helper()
-	round := throughput.Round{}
+	round, first := throughput.Round{}, number%len(chosen)
 	for _, batch := range []int{throughput.Small, throughput.Large} {
-		for _, transport := range transports {
-			namespace := namespaces[transport.meshed]
-			topic := fmt.Sprintf("round-%d-%d-%d", number, batch, transport.port)
-			round[throughput.Series{Transport: transport.name, Batch: batch}] = measure(t, namespace, transport.produce(namespace, topic, batch), producerRate)
-			round[throughput.Series{Transport: transport.name, Batch: batch, Consuming: true}] = measure(t, namespace, transport.consume(namespace, topic), consumerRate)
-			must(t, namespace, "/opt/kafka/bin/kafka-topics.sh --delete --bootstrap-server localhost:9092 --topic "+topic)
+		for _, transport := range slices.Concat(chosen[first:], chosen[:first]) {
+			broker := brokers[transport.setup]
+			topic := fmt.Sprintf("round-%d-%d-%s", number, batch, transport.row)
+			broker.createTopic(t, topic)
+			written := measure(t, broker.namespace, transport.produce(broker.namespace, topic, batch), producerRate)
+			fetched := measure(t, broker.namespace, transport.consume(broker.namespace, topic), consumerRate)
+			broker.deleteTopic(t, topic)
+			t.Logf("%s: produce %+v, consume %+v", topic, written, fetched)
+			round[throughput.Series{Transport: transport.name, Batch: batch}] = written
+			round[throughput.Series{Transport: transport.name, Batch: batch, Consuming: true}] = fetched
 		}
 	}
 	return round
@@ -138,7 +160,7 @@ func measure(t *testing.T, namespace, command string, rate func(string) string) 
 	}
 	spent := used(t, namespace) - before + children(t, output)
 	value, err := strconv.ParseFloat(rate(output), 64)
-	if err != nil {
+	if err != nil || value == 0 {
 		t.Fatalf("the tool has not said how fast it was: %s", output)
 	}
 	return throughput.Figure{Rate: value, CPU: spent / (float64(*records) * 1024 / 1e9)}
@@ -187,13 +209,6 @@ func children(t *testing.T, output string) float64 {
 		sum += 60*m + s
 	}
 	return sum
-}
-
-func must(t *testing.T, namespace, command string) {
-	t.Helper()
-	if _, err := run(t.Context(), namespace, "kafka", "kafka", "sh", "-c", command); err != nil {
-		t.Fatal(err)
-	}
 }
 
 // cores returns the number of cores of a pod's node.

@@ -21,29 +21,63 @@ CPU covers the client, the broker and, in the mesh, both sidecars. All share the
 Compare figures only within the table: they depend on the machine.
 `
 
-// Page returns the results page for the warm rounds.
-func Page(rounds []Round, cores, kafka string, records int) string {
-	cold := Cold(rounds)
+// Page returns the results page for the transports that were measured, without the first cold rounds.
+func Page(rounds []Round, cold int, cores, kafka string, records int) string {
 	warm := rounds[cold:]
 	var page strings.Builder
 	fmt.Fprintf(&page, head, findings(rounds[0], cold, warm))
 	for _, batch := range []int{Small, Large} {
-		for _, transport := range []string{Plaintext, KafkaTLS, Mesh} {
+		for _, transport := range []string{Plaintext, KafkaTLS, Mesh, Identity, Audited} {
+			if !warm[0].has(transport) {
+				continue
+			}
 			fmt.Fprintf(&page, "| %d KiB | %s |", batch, transport)
 			for _, consuming := range []bool{false, true} {
 				own, base := Series{transport, batch, consuming}, Series{KafkaTLS, batch, consuming}
+				ratio := "not measured"
+				if warm[0].has(KafkaTLS) {
+					ratio = ratios(warm, own, base).String()
+				}
 				fmt.Fprintf(&page, " %.1f | %s | %.1f |", spreadOf(warm, func(r Round) float64 { return r[own].Rate }).median,
-					ratios(warm, own, base), spreadOf(warm, func(r Round) float64 { return r[own].CPU }).median)
+					ratio, spreadOf(warm, func(r Round) float64 { return r[own].CPU }).median)
 			}
 			page.WriteString("\n")
 		}
 	}
+	page.WriteString(featureCosts(warm))
 	fmt.Fprintf(&page, foot, cores, records, len(warm), kafka)
 	return page.String()
 }
 
+// featureCosts compares each of Sluice's rows with the row that lacks its features.
+func featureCosts(warm []Round) string {
+	var rows strings.Builder
+	for _, pair := range []struct{ own, base, title string }{
+		{Identity, Mesh, "mesh identity to the mesh without it"}, {Audited, Identity, "metrics and the audit log to mesh identity"},
+	} {
+		if !warm[0].has(pair.own, pair.base) {
+			continue
+		}
+		for _, batch := range []int{Small, Large} {
+			fmt.Fprintf(&rows, "| %s | %d KiB |", pair.title, batch)
+			for _, consuming := range []bool{false, true} {
+				ratio := ratios(warm, Series{pair.own, batch, consuming}, Series{pair.base, batch, consuming})
+				fmt.Fprintf(&rows, " %s | %s |", ratio, ratio.withinTarget())
+			}
+			rows.WriteString("\n")
+		}
+	}
+	if rows.Len() == 0 {
+		return ""
+	}
+	return "\n| ratio of MB/s | batches | produce | at most 5% slower | consume | at most 5% slower |\n|---|---|---|---|---|---|\n" + rows.String()
+}
+
 // findings summarizes the results in sentences.
 func findings(first Round, cold int, warm []Round) string {
+	if !first.has(Plaintext, KafkaTLS, Mesh) {
+		return fmt.Sprintf("- Warm-up rounds discarded: %d.\n", cold)
+	}
 	var text strings.Builder
 	for _, batch := range []int{Small, Large} {
 		fmt.Fprintf(&text, "- With batches of %d KiB, compared with Kafka's own TLS, the mesh transfers %s when producing, and %s when consuming.\n", batch,

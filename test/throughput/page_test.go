@@ -54,7 +54,7 @@ func TestPageMatchesTheFigures(t *testing.T) {
 		}},
 		"the same": {measured(141, 139, 141), []string{"compared with Kafka's own TLS, the mesh transfers the same when producing, and the same when consuming."}},
 	} {
-		page := Page(test.rounds, "2", "4.3.1", 1000)
+		page := Page(test.rounds, Cold(test.rounds), "2", "4.3.1", 1000)
 		for _, want := range test.want {
 			if !strings.Contains(page, want) {
 				t.Errorf("%s: %q is not in\n%s", name, want, page)
@@ -62,6 +62,30 @@ func TestPageMatchesTheFigures(t *testing.T) {
 		}
 		if misleads := strings.Contains(page, "mislead"); misleads != (name == "slower") {
 			t.Errorf("%s: it says %t that short measurements mislead", name, misleads)
+		}
+	}
+}
+
+func TestFeaturesAreComparedWithTheRowThatLacksThem(t *testing.T) {
+	var rounds []Round
+	for _, audited := range []float64{1, 72, 80} {
+		round := Round{}
+		for _, batch := range []int{Small, Large} {
+			for transport, rate := range map[string]float64{Mesh: 100, Identity: 80, Audited: audited} {
+				round[Series{transport, batch, false}], round[Series{transport, batch, true}] = Figure{rate, 1}, Figure{50, 1}
+			}
+		}
+		rounds = append(rounds, round)
+	}
+	page := Page(rounds, 1, "2", "4.3.1", 1000)
+	for text, want := range map[string]bool{
+		"| 16 KiB | mesh identity and ACLs | 80.0 | not measured |":                                                true,
+		"| mesh identity to the mesh without it | 16 KiB | 0.80 (0.80 to 0.80) | no | 1.00 (1.00 to 1.00) | yes |": true,
+		"| metrics and the audit log to mesh identity | 256 KiB | 0.95 (0.90 to 1.00) | the rounds disagree |":     true,
+		Plaintext: false, "NaN": false, "Inf": false,
+	} {
+		if strings.Contains(page, text) != want {
+			t.Errorf("want %t for %q in\n%s", want, text, page)
 		}
 	}
 }

@@ -12,6 +12,8 @@ const (
 	Plaintext = "plaintext, outside the mesh"
 	KafkaTLS  = "Kafka's TLS 1.3, mutual, outside the mesh"
 	Mesh      = "Istio's mutual TLS"
+	Identity  = "mesh identity and ACLs"
+	Audited   = "mesh identity, ACLs, metrics and the audit log"
 )
 
 // Batch sizes in KiB: Kafka's default, and a typical size for high-volume producers.
@@ -37,6 +39,10 @@ type Figure struct {
 
 // Round has a figure for each series.
 type Round map[Series]Figure
+
+func (r Round) has(transports ...string) bool {
+	return !slices.ContainsFunc(transports, func(transport string) bool { return r[Series{transport, Small, false}] == Figure{} })
+}
 
 // rise is the improvement over all earlier rounds that indicates warm-up.
 const rise = 1.1
@@ -94,4 +100,17 @@ func (s spread) words() string {
 		return "the same"
 	}
 	return fmt.Sprintf("%.2f times as much", s.median)
+}
+
+// withinTarget tells whether the ratio is at least 0.95. Like words, it needs all rounds to agree.
+func (s spread) withinTarget() string {
+	const target = 0.95
+	switch {
+	case s.least >= target:
+		return "yes"
+	case s.greatest < target:
+		return "no"
+	default:
+		return "the rounds disagree"
+	}
 }
