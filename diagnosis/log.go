@@ -99,6 +99,7 @@ func eachSign(visit func(Line) error) func(number int, text string) error {
 // Scan streams a log and calls visit for the first 64 KiB of each line, without terminal escape
 // sequences. It stops at the first error from the reader or from visit. Memory use does not depend on
 // the length of the log or its lines. The log may be compressed, in a tar archive, or in UTF-16.
+// Events of Sluice's audit log are skipped.
 func Scan(log io.Reader, visit func(number int, text string) error) (Extent, error) {
 	return scan(log, visit, false)
 }
@@ -117,7 +118,7 @@ func scan(log io.Reader, visit func(number int, text string) error, inPieces boo
 		if len(piece) > 0 && before == "" {
 			extent = extent.with(piece, continues)
 		}
-		if len(piece) > 0 && (before == "" || inPieces) {
+		if len(piece) > 0 && (before == "" || inPieces) && (before != "" || !isAuditEvent(piece)) {
 			if err := visit(extent.Lines, stripEscapes(strings.TrimSuffix(strings.TrimSuffix(before+string(piece), "\n"), "\r"))); err != nil {
 				return extent, err
 			}

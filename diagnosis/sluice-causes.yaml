@@ -109,8 +109,13 @@ outdated-plugin:
   fix: Upgrade Sluice and recreate the pod. In manifests written by sluice inject, update the plugin's image. If the error remains, report it with the stack trace.
 feature-off:
   rules: [identity/feature-off]
-  look: kubectl logs --tail=-1 POD | grep -E 'Old producers are not translated|Partition ACLs are turned off'
+  look: kubectl logs --tail=-1 POD | grep -E 'Old producers are not translated|Partition ACLs are turned off|The audit log is turned off'
   shows: the reason, such as the Kafka version
+audit-output:
+  title: The audit log's file or stream is full, slow or not writable
+  look: kubectl logs --tail=-1 POD | grep 'The audit log is'
+  shows: the error of the operating system, or that the output is too slow
+  fix: Give sluice.audit.file a writable directory with free space. Without that property, check the disk on which the node keeps container logs. The log resumes without a restart.
 old-producer-frame:
   title: The producer sent a malformed request, or one that exceeds the plugin's bounds
   look: kubectl logs --tail=-1 POD | grep 'Closed a connection of old producer'

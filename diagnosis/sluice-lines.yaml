@@ -150,6 +150,12 @@
 - lines: ['Partition ACLs are turned off:']
   says: The plugin turned off partition ACLs, so grants on names such as orders#3 allow nothing on this broker.
   causes: [feature-off]
+- lines: ['The audit log is turned off:']
+  says: This node writes no audit log. It still serves requests.
+  causes: [feature-off, audit-output]
+- lines: ['The audit log is incomplete:']
+  says: The node stopped before it had written its last audit events.
+  causes: [audit-output]
 - lines: ['Closed a connection of old producer']
   says: The plugin could not translate a request, and closed that connection only.
   causes: [old-producer-frame]

@@ -24,6 +24,15 @@ func stripEscapes(line string) string {
 	return escapeSequences.ReplaceAllLiteralString(line, "")
 }
 
+// auditEvent matches the start of an event of docs/audit-log.md that has names, also inside a JSON string.
+var auditEvent = regexp.MustCompile(`\{\\*"time\\*":\\*"[\d:.T-]{23}Z\\*",\\*"event\\*":\\*"(?:connection|admin|denied|summary|acl-created|acl-deleted|grant|revoke)\\*"`)
+
+// isAuditEvent reports whether a line is from the audit log. Clients choose the names in it, so none
+// may pass for a message of Kafka's. A JSON array can hold other entries too.
+func isAuditEvent(line []byte) bool {
+	return bytes.Contains(line, []byte(`"event`)) && !bytes.HasPrefix(line, []byte("[{")) && auditEvent.Match(line)
+}
+
 // isBinary recognizes a line of compressed data or of UTF-16. It tolerates Latin-1, and the zero bytes
 // at the start of a log that was truncated in place.
 func isBinary(line []byte) bool {

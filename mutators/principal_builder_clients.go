@@ -74,20 +74,23 @@ func enableClientMetrics(review *Review, process *workload.Process) (counting bo
 // configurePlugin enables what the settings request for a node that has mesh identity.
 func configurePlugin(review *Review, process *workload.Process) {
 	counting := enableClientMetrics(review, process)
-	if process.Role != catalogue.Broker || len(features.Requested(&review.Settings.Identity)) == 0 {
+	if len(features.Requested(&review.Settings.Identity)) == 0 {
 		return
 	}
 	broker := features.OfProcess(process)
-	if counting && broker.Authorizer.Text == identity.StandardAuthorizer { // process shows the config before this review
-		broker.Authorizer.Text = identity.CountingAuthorizer
+	if counting && broker.HasKafkaAuthorizer() { // process shows the config before this review
+		broker.Authorizer.Text = broker.CountingAuthorizer()
 	}
+	written := map[string]bool{}
 	for _, plan := range broker.Plans(&review.Settings.Identity) {
-		enableFeature(review, process, &plan)
+		if plan.AppliesTo(process.Role) {
+			enableFeature(review, process, &plan, written)
+		}
 	}
 }
 
-// enableFeature sets all properties of a plan, or none.
-func enableFeature(review *Review, process *workload.Process, plan *features.Plan) {
+// enableFeature sets all properties of a plan, or none. Plans can share one, so written holds those that are set.
+func enableFeature(review *Review, process *workload.Process, plan *features.Plan, written map[string]bool) {
 	if plan.Skip != "" {
 		review.skipAt(plan.Skipped, near(workload.Setting{Place: plan.Near}, process), "container "+process.Name()+": "+plan.Skip)
 	}
@@ -102,6 +105,10 @@ func enableFeature(review *Review, process *workload.Process, plan *features.Pla
 		return
 	}
 	for _, write := range plan.Writes {
+		if written[write.Property] {
+			continue
+		}
+		written[write.Property] = true
 		property{
 			process: process, name: write.Property, value: write.Value, message: write.Message + " in container " + process.Name(),
 			set: plan.Changed, flipped: plan.Changed, appended: plan.Changed, unknown: plan.Skipped,
@@ -117,8 +124,13 @@ func (PrincipalBuilder) skipFeatures(review *Review) {
 	}
 	for _, process := range review.Workload.Processes {
 		for _, feature := range requested {
-			if process.Role == catalogue.Broker && process.Sets(feature.Property) != mesh.Yes {
+			switch {
+			case !feature.AppliesTo(process.Role) || process.Sets(feature.Property) == mesh.Yes:
+			case process.Role == catalogue.Broker:
 				review.skip(feature.Skipped, process.Container, fmt.Sprintf("container %s: %s was not applied, because the broker does not use mesh identity", process.Name(), feature.Setting))
+			case process.Owner == nil: // an operator's controllers get the properties from its resource
+				review.skip(feature.Skipped, process.Container, fmt.Sprintf(
+					"container %s: %s was not applied, because the controller does not use mesh identity; changes of topics and ACLs are not logged", process.Name(), feature.Setting))
 			}
 		}
 	}

@@ -234,6 +234,7 @@ func addTrustDomain(review *Review, adapter identityAdapter, domain string) {
 // enableFeatures writes the properties for the settings' features into the resource, because the
 // webhook cannot change the config of an operator's pods.
 func (p *resourcePart) enableFeatures(ctx context.Context, review *Review, adapter identityAdapter, hasIdentity bool) {
+	written := map[string]bool{} // plans can share a property
 	for _, plan := range p.featurePlans(ctx, review) {
 		if !hasIdentity {
 			if len(plan.Writes) > 0 || plan.Skip != "" {
@@ -245,6 +246,10 @@ func (p *resourcePart) enableFeatures(ctx context.Context, review *Review, adapt
 			review.skip(plan.Skipped, cmp.Or(plan.Near.Node, p.Node), plan.Skip)
 		}
 		for _, write := range plan.Writes {
+			if written[write.Property] {
+				continue
+			}
+			written[write.Property] = true
 			_, near, path := adapter.setting(write.Property)
 			review.change(plan.Changed, near, path, write.Message+", via "+write.Property+"="+write.Value, func(*document.Editor) {
 				if write.Property == identity.AuthorizerProperty {

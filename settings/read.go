@@ -124,6 +124,8 @@ func (r *reader) identity(n *yaml.Node, into *Identity) {
 		r.oldProducers(n, &into.OldProducers)
 	}}, field{"partitionACLs", func(n *yaml.Node) {
 		r.boolean(n, &into.PartitionACLs)
+	}}, field{"auditLog", func(n *yaml.Node) {
+		r.boolean(n, &into.AuditLog)
 	}})
 }
 

@@ -41,7 +41,7 @@ func TestEveryKeyIsRead(t *testing.T) {
 		Mesh: settings.Mesh{RootNamespace: "mesh-system", InboundDelivery: settings.DeliveryLocalhost},
 		Identity: settings.Identity{
 			Ports: []int{9092, 9093}, TrustDomain: "example.org", Image: "registry.example.org/sluice:1", ImageVolume: true, AssumeProxy: true,
-			Clients: true, Limits: "kafka-limits", Learn: true, OldProducers: []string{"legacy/gateway", "plant/meter.v1"}, PartitionACLs: true,
+			Clients: true, Limits: "kafka-limits", Learn: true, OldProducers: []string{"legacy/gateway", "plant/meter.v1"}, PartitionACLs: true, AuditLog: true,
 		},
 		Roles: settings.Roles{Namespaces: []string{"kafka"}, Controller: settings.DefaultController},
 		Images: settings.Images{

@@ -113,6 +113,9 @@ type Identity struct {
 	// PartitionACLs makes KRaft brokers with mesh identity and Kafka's StandardAuthorizer honor ACLs
 	// on names such as orders#3, which grant read or write on one partition.
 	PartitionACLs bool `json:"partitionACLs,omitempty"`
+	// AuditLog makes brokers and controllers with mesh identity and Kafka's authorizer write connections,
+	// administrative operations, denials and summaries of traffic to standard error, as JSON lines.
+	AuditLog bool `json:"auditLog,omitempty"`
 }
 
 // Unconfigured reports whether a command runs without the webhook's identity settings. The webhook

@@ -8,6 +8,8 @@ const (
 	PrincipalAlready              Code = "principal-builder/already"
 	PrincipalAnonymous            Code = "principal-builder/anonymous"
 	PrincipalAnonymousStays       Code = "principal-builder/anonymous-stays"
+	PrincipalAuditLog             Code = "principal-builder/audit-log"
+	PrincipalAuditLogSkipped      Code = "principal-builder/audit-log-skipped"
 	PrincipalBack                 Code = "principal-builder/back"
 	PrincipalAccount              Code = "principal-builder/default-account"
 	PrincipalClients              Code = "principal-builder/clients"
@@ -108,6 +110,19 @@ var identityReasons = []Reason{
 		Title: "The service account was not made a super user",
 		Why:   "The entry would have no effect: the cluster has no authorizer or no listener with mesh identity, or a broker overrides super.users. Sluice does not turn authorization on, because that denies every client without ACLs.",
 		Do:    "Fix what the message names, and run sluice inject --super-user again.",
+	},
+	{
+		Code: PrincipalAuditLog, Outcome: OutcomeChange,
+		Title: "Requested the audit log",
+		Why:   "The setting identity.auditLog enables this. The plugin's counting authorizers allow the same requests as Kafka's own, and write JSON lines to the container's standard error.",
+		Do:    "Restart the brokers and the controllers, and collect the log of both. In a Strimzi or Koperator cluster the controllers now need the plugin too: delete any that was created while the webhook was unavailable. See docs/audit-log.md.",
+	},
+	{
+		Code: PrincipalAuditLogSkipped, Outcome: OutcomeSkip,
+		Title: "The setting identity.auditLog does not take effect on this node",
+		Why: "The audit log needs a Kafka version that the plugin supports, and StandardAuthorizer or AclAuthorizer. Sluice never adds an authorizer, replaces a custom one or overrides " +
+			"sluice.audit.log, and it only configures nodes with mesh identity. The requests that this node decides are not logged.",
+		Do: "Do what the message says. For a Strimzi or Koperator cluster, run sluice inject on its resource and node pools with the same settings. See docs/audit-log.md.",
 	},
 	{
 		Code: PrincipalBack, Outcome: OutcomeChange,

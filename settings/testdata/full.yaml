@@ -38,6 +38,7 @@ identity:
   learn: true
   oldProducers: [legacy/gateway, plant/meter.v1]
   partitionACLs: true
+  auditLog: true
 images:
   registry: mirror.example.com:5000/sluice
   pullSecrets: [mirror]

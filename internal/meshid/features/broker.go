@@ -1,5 +1,5 @@
-// Package features decides whether the plugin's optional features, old producers and partition ACLs,
-// work on a broker, and which properties enable them. Mutators and rules share these decisions.
+// Package features decides whether the plugin's optional features (old producers, partition ACLs and the
+// audit log) work on a broker, and which properties enable them. Mutators and rules share these decisions.
 package features
 
 import (
@@ -21,8 +21,8 @@ type Broker struct {
 	// Version is the Kafka version, or empty if it is unknown. VersionRemedy is how to make it known.
 	Version, VersionRemedy string
 	// ConfluentServer and ZooKeeper are only true if that is certain.
-	ConfluentServer, ZooKeeper              bool
-	OldProducers, PartitionACLs, Authorizer broker.Value
+	ConfluentServer, ZooKeeper                        bool
+	OldProducers, PartitionACLs, AuditLog, Authorizer broker.Value
 	// MeshIdentity is whether a listener uses one of the plugin's engine factories.
 	MeshIdentity mesh.Answer
 	// Native is true if the image cannot load the plugin.
@@ -59,6 +59,7 @@ func of(config *broker.Config) Broker {
 		ZooKeeper:     config.UsesZooKeeper(),
 		OldProducers:  config.Value(identity.OldProducersProperty).Resolved(),
 		PartitionACLs: config.Value(identity.PartitionACLsProperty).Resolved(),
+		AuditLog:      config.Value(AuditLog.Property).Resolved(),
 		Authorizer:    config.Value(identity.AuthorizerProperty).Resolved(),
 		MeshIdentity:  meshIdentity(config),
 		config:        config,
@@ -79,7 +80,7 @@ func meshIdentity(config *broker.Config) mesh.Answer {
 	}
 }
 
-// SetsAny reports whether a broker has a property of either feature. It is much cheaper than OfProcess.
+// SetsAny reports whether a broker has a property of any feature. It is much cheaper than OfProcess.
 func SetsAny(p *workload.Process) bool {
 	for name := range p.Properties() {
 		if owner(name) != nil && p.Sets(name) == mesh.Yes {

@@ -11,11 +11,16 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/broker"
 )
 
-// sizes holds the range of each size property, as in the plugin's FeaturesConfig.
+// sizes holds the range of each numeric property, as in the plugin's FeaturesConfig and AuditConfig.
 var sizes = map[string]struct{ least, most int }{
 	identity.OldProducersProperty + ".request.max.bytes":      {1 << 10, 256 << 20},
 	identity.OldProducersProperty + ".decompressed.max.bytes": {64 << 10, 256 << 20},
+	auditFile + ".max.bytes":                                  {64 << 10, 1 << 30},
+	"sluice.audit.queue.max.bytes":                            {64 << 10, 256 << 20},
+	"sluice.audit.summary.interval.ms":                        {1000, 3_600_000},
 }
+
+const auditFile = "sluice.audit.file"
 
 // owner returns the feature whose prefix a property has, or nil.
 func owner(property string) *Feature {
@@ -24,6 +29,8 @@ func owner(property string) *Feature {
 		return OldProducers
 	case strings.HasPrefix(property, "sluice.partition."):
 		return PartitionACLs
+	case strings.HasPrefix(property, "sluice.audit."):
+		return AuditLog
 	default:
 		return nil
 	}
@@ -36,12 +43,12 @@ func (b *Broker) Invalid(feature *Feature) (value broker.Value, why string) {
 		return broker.Value{}, ""
 	}
 	for name, value := range b.config.All {
-		if owner(name) != feature || name == feature.Property {
+		if owner(name) != feature || name == feature.Property || name == auditFile {
 			continue
 		}
 		size, known := sizes[name]
 		if !known {
-			valid := slices.DeleteFunc(slices.Sorted(maps.Keys(sizes)), func(other string) bool { return owner(other) != feature })
+			valid := slices.DeleteFunc(append(slices.Sorted(maps.Keys(sizes)), auditFile), func(other string) bool { return owner(other) != feature })
 			return value, fmt.Sprintf("the plugin has no property %.100q; use %s", name, strings.Join(slices.Insert(valid, 0, feature.Property), " or "))
 		}
 		if number, err := strconv.Atoi(value.Text); !value.Resolved().Unknown && (err != nil || number < size.least || number > size.most) {

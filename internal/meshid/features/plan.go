@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
@@ -20,19 +21,32 @@ type Feature struct {
 	// Setting and Property request it.
 	Setting, Property string
 	Changed, Skipped  verdict.Code
-	// Off starts a message about a broker without it.
-	Off string
+	// Off starts a message about a broker without it, and On is the opposite.
+	Off, On string
+	noun    string
 }
 
 // The features.
 var (
 	OldProducers = &Feature{
-		"old-producers", "identity.oldProducers", identity.OldProducersProperty, verdict.PrincipalOldProducers, verdict.PrincipalOldProducersSkipped, "old producers are not translated",
+		"old-producers", "identity.oldProducers", identity.OldProducersProperty, verdict.PrincipalOldProducers, verdict.PrincipalOldProducersSkipped,
+		"old producers are not translated", "old producers are translated", "old producers",
 	}
 	PartitionACLs = &Feature{
-		"partition-acls", "identity.partitionACLs", identity.PartitionACLsProperty, verdict.PrincipalPartitionACLs, verdict.PrincipalPartitionACLsSkipped, "partition ACLs are off",
+		"partition-acls", "identity.partitionACLs", identity.PartitionACLsProperty, verdict.PrincipalPartitionACLs, verdict.PrincipalPartitionACLsSkipped,
+		"partition ACLs are off", "partition ACLs are on", "partition ACLs",
+	}
+	AuditLog = &Feature{
+		"audit-log", "identity.auditLog", "sluice.audit.log", verdict.PrincipalAuditLog, verdict.PrincipalAuditLogSkipped,
+		"the audit log is off", "the audit log is on", "the audit log",
 	}
 )
+
+// AppliesTo reports whether a process needs the feature. Controllers decide the changes that brokers
+// forward, so they write the audit log too.
+func (f *Feature) AppliesTo(role catalogue.Role) bool {
+	return role == catalogue.Broker || f == AuditLog && role.ServesKafka()
+}
 
 // Requested returns the features that the settings enable.
 func Requested(asked *settings.Identity) (all []*Feature) {
@@ -41,6 +55,9 @@ func Requested(asked *settings.Identity) (all []*Feature) {
 	}
 	if asked.PartitionACLs {
 		all = append(all, PartitionACLs)
+	}
+	if asked.AuditLog {
+		all = append(all, AuditLog)
 	}
 	return all
 }
@@ -74,7 +91,10 @@ func (b *Broker) Plans(asked *settings.Identity) (plans []Plan) {
 		plans = append(plans, b.planOldProducers(asked.OldProducers))
 	}
 	if asked.PartitionACLs {
-		plans = append(plans, b.planPartitionACLs())
+		plans = append(plans, b.PlanSwitch(PartitionACLs))
+	}
+	if asked.AuditLog {
+		plans = append(plans, b.PlanSwitch(AuditLog))
 	}
 	return plans
 }
@@ -103,36 +123,6 @@ func (b *Broker) planOldProducers(accounts []string) Plan {
 	return plan
 }
 
-const bothProperties = identity.PartitionACLsProperty + "=true and " + identity.AuthorizerProperty + "=" + identity.CountingAuthorizer
-
-func (b *Broker) planPartitionACLs() Plan {
-	plan, own := Plan{Feature: PartitionACLs}, b.PartitionACLs
-	switch why, near := b.incompatible(); {
-	case own.Set && !own.Unknown && !own.IsTrue():
-		return plan.skip(own.Place, "%s: the broker config sets %s=%s", plan.Off, plan.Property, own.Text)
-	case why != "":
-		return plan.skip(near, "%s: %s", plan.Off, why)
-	case own.Unknown:
-		return plan.unread(identity.PartitionACLsProperty, own, bothProperties)
-	case b.Authorizer.Unknown:
-		return plan.unread(identity.AuthorizerProperty, b.Authorizer, bothProperties)
-	}
-	if !own.Set {
-		plan.Writes = []Write{{identity.PartitionACLsProperty, "true", "requested partition ACLs"}}
-	}
-	switch version := supported(b.Version); {
-	case version == mesh.No:
-		return plan.skip(script.Place{}, "%s: %s", plan.Off, b.unsupported())
-	case b.Authorizer.Text == identity.CountingAuthorizer:
-	case version == mesh.Unknown:
-		return plan.skip(b.Authorizer.Place, "%s: the Kafka version is unknown, so the authorizer was not replaced; %s, or choose the authorizer %s yourself",
-			plan.Off, b.VersionRemedy, identity.CountingAuthorizer)
-	default:
-		plan.Writes = append(plan.Writes, Write{identity.AuthorizerProperty, identity.CountingAuthorizer, "replaced StandardAuthorizer for partition ACLs"})
-	}
-	return plan
-}
-
 func (p *Plan) skip(near script.Place, format string, arguments ...any) Plan {
 	p.Skip, p.Near = fmt.Sprintf(format, arguments...), near
 	return *p
@@ -140,24 +130,6 @@ func (p *Plan) skip(near script.Place, format string, arguments ...any) Plan {
 
 func (p *Plan) unread(property string, value broker.Value, needed string) Plan {
 	return p.skip(value.Place, "%s was not applied: the value of %s is unknown; make sure that every broker has %s", p.Setting, property, needed)
-}
-
-// incompatible returns why no change of Sluice's can enable partition ACLs, apart from the version.
-func (b *Broker) incompatible() (why string, near script.Place) {
-	switch class := b.Authorizer.Text; {
-	case b.Native:
-		return NativeImage, script.Place{}
-	case b.ZooKeeper || class == identity.ACLAuthorizer || class == identity.CountingACLAuthorizer:
-		return "they need KRaft, and the broker runs in ZooKeeper mode", script.Place{}
-	case b.ConfluentServer:
-		return "the plugin does not support them on Confluent Server", script.Place{}
-	case b.Authorizer.Unknown, class == identity.StandardAuthorizer, class == identity.CountingAuthorizer:
-		return "", script.Place{}
-	case class == "":
-		return "the broker has no authorizer, so it ignores all ACLs", b.Authorizer.Place
-	default:
-		return "the broker's authorizer is " + class + ", and only " + identity.CountingAuthorizer + " applies them", b.Authorizer.Place
-	}
 }
 
 func (b *Broker) unsupported() string {

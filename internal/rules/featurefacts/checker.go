@@ -3,6 +3,7 @@
 package featurefacts
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -61,17 +62,26 @@ type brokers struct {
 	pinned string
 	// pending is how the settings reach brokers that admission does not configure.
 	pending string
+	// unreachedController is true for a dedicated controller that requests mesh identity and does not get it.
+	unreachedController bool
 }
 
 // brokerOf returns the broker among a workload's processes, or nil. w may be nil.
-func brokerOf(w *workload.Workload) *workload.Process {
+func brokerOf(w *workload.Workload) *workload.Process { return processOf(w, catalogue.Broker) }
+
+func processOf(w *workload.Workload, role catalogue.Role) *workload.Process {
 	if w == nil {
 		return nil
 	}
-	if at := slices.IndexFunc(w.Processes, func(p *workload.Process) bool { return p.Role == catalogue.Broker }); at >= 0 {
+	if at := slices.IndexFunc(w.Processes, func(p *workload.Process) bool { return p.Role == role }); at >= 0 {
 		return w.Processes[at]
 	}
 	return nil
+}
+
+// nodeOf is like brokerOf, but falls back to a dedicated controller.
+func nodeOf(w *workload.Workload) *workload.Process {
+	return cmp.Or(brokerOf(w), processOf(w, catalogue.Controller))
 }
 
 const runInject = "run sluice inject on the operator's resource, and apply the result"
@@ -86,9 +96,9 @@ func (c *Checker) ofResource(root *document.Node) *brokers {
 	return &brokers{Broker: written, asked: &c.Settings.Identity, pending: runInject}
 }
 
-// ofWorkload returns the config of a broker. admitted is true for a pod that has passed the webhook.
+// ofWorkload returns the config of a broker or controller. admitted is true for a pod that has passed the webhook.
 func (c *Checker) ofWorkload(ctx context.Context, w *workload.Workload, admitted bool) *brokers {
-	process := brokerOf(w)
+	process := nodeOf(w)
 	written := &brokers{Broker: features.OfProcess(process), asked: &c.Settings.Identity}
 	switch {
 	case process.Owner != nil:
@@ -99,11 +109,12 @@ func (c *Checker) ofWorkload(ctx context.Context, w *workload.Workload, admitted
 		return written
 	}
 	next := c.Admit(ctx, w.Root, w.Object.Namespace)
-	if brokerOf(next.Workload) == nil {
+	if nodeOf(next.Workload) == nil {
 		written.doubt = "the webhook's changes could not be predicted"
 		return written
 	}
-	found := &brokers{Broker: features.OfProcess(brokerOf(next.Workload)), asked: written.asked, skips: next.Skips, pinned: next.PinnedPlugin, pending: "sluice inject shows what is in the way"}
+	found := &brokers{Broker: features.OfProcess(nodeOf(next.Workload)), asked: written.asked, skips: next.Skips, pinned: next.PinnedPlugin, pending: "sluice inject shows what is in the way"}
+	found.unreachedController = process.Role != catalogue.Broker && next.RequestsIdentity == mesh.Yes && found.MeshIdentity == mesh.No
 	switch asked := found.asked; {
 	case next.RequestsIdentity == mesh.Yes && asked.Unconfigured():
 		found.doubt = "it depends on the webhook's settings; pass them with --settings"
@@ -122,17 +133,17 @@ func (b *brokers) unlessPinned(answer mesh.Answer, why string) (mesh.Answer, str
 	return answer, why
 }
 
-// partitionACLs is HasPartitionACLs, allowing for what admission may still do.
-func (b *brokers) partitionACLs() (answer mesh.Answer, why string) {
-	answer, why = b.unlessPinned(b.HasPartitionACLs())
-	switch plan := b.Plans(&settings.Identity{PartitionACLs: true})[0]; {
+// has is Has, allowing for what admission may still do.
+func (b *brokers) has(feature *features.Feature) (answer mesh.Answer, why string) {
+	answer, why = b.unlessPinned(b.Has(feature))
+	switch plan := b.PlanSwitch(feature); {
 	case answer != mesh.No || len(plan.Writes) == 0 || plan.Skip != "": // the setting would not help
 		return answer, why
 	case b.doubt != "":
 		return mesh.Unknown, b.doubt
 	case b.MeshIdentity == mesh.No:
 		return answer, why + ", and the setting " + plan.Setting + " only applies to brokers with mesh identity"
-	case !b.asked.PartitionACLs:
+	case !slices.Contains(features.Requested(b.asked), feature):
 		return answer, why + "; enable the setting " + plan.Setting
 	default:
 		return answer, why + "; " + b.pending
@@ -143,13 +154,13 @@ func (b *brokers) partitionACLs() (answer mesh.Answer, why string) {
 // otherwise why not. asWritten leaves out what admission would add.
 func (c *Checker) PartitionACLs(ctx context.Context, root *document.Node, namespace string, asWritten bool) (answer mesh.Answer, why string) {
 	if described := c.ofResource(root); described != nil {
-		return described.partitionACLs()
+		return described.has(features.PartitionACLs)
 	}
 	w := c.Recogniser.Recognise(ctx, root, namespace, c.Around)
 	if brokerOf(w) == nil {
 		return mesh.Unknown, "its broker config cannot be read"
 	}
-	return c.ofWorkload(ctx, w, asWritten || IsRunning(w)).partitionACLs()
+	return c.ofWorkload(ctx, w, asWritten || IsRunning(w)).has(features.PartitionACLs)
 }
 
 // IsRunning reports whether a workload is a pod from a cluster.

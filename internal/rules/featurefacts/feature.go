@@ -25,7 +25,7 @@ var Class = facts.Class{
 		facts.Text("subject", []string{string(facts.PluginFeature)},
 			"the subject name (constant)",
 			func(*request) any { return string(facts.PluginFeature) }, (*request).place),
-		facts.Text("feature", []string{features.OldProducers.Name, features.PartitionACLs.Name},
+		facts.Text("feature", []string{features.OldProducers.Name, features.PartitionACLs.Name, features.AuditLog.Name},
 			"the feature",
 			func(r *request) any { return r.feature.Name }, (*request).place),
 		facts.Text("state", []string{on, off, invalid, unknown},
@@ -75,7 +75,7 @@ func (r *request) Occurrences(fact string) []about.Item {
 // Workload returns the features that are requested for a pod or pod template, which the mutators must
 // not have changed yet. admitted is true for a pod that has passed the webhook.
 func (c *Checker) Workload(ctx context.Context, w *workload.Workload, admitted bool) []facts.Instance {
-	process := brokerOf(w)
+	process := nodeOf(w)
 	if process == nil || !c.mayRequest(process) {
 		return nil
 	}
@@ -83,6 +83,7 @@ func (c *Checker) Workload(ctx context.Context, w *workload.Workload, admitted b
 	home := facts.Home{Object: surroundings.Object{Root: w.Root}, Name: w.Object}
 	image := facts.Nearest(process.Container, "image")
 	all := c.requests(ctx, home, c.ofWorkload(ctx, w, admitted), &written, image)
+	all = slices.DeleteFunc(all, func(each facts.Instance) bool { return !each.(*request).feature.AppliesTo(process.Role) })
 	// If the version is the cause, the finding is at the image, both before and after the webhook adds the property.
 	for _, each := range all {
 		if found := each.(*request); found.state != invalid && found.state != on && !written.HasSupportedVersion() {
@@ -98,7 +99,7 @@ func (c *Checker) mayRequest(process *workload.Process) bool {
 		return setting.Known && setting.Value != ""
 	}
 	return len(features.Requested(&c.Settings.Identity)) > 0 || known(identity.OldProducersProperty) || known(identity.PartitionACLsProperty) ||
-		features.SetsAny(process)
+		known(features.AuditLog.Property) || features.SetsAny(process)
 }
 
 // Resource is like Workload for an operator's resource.
@@ -128,7 +129,7 @@ func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, wri
 	}
 	// The settings are for brokers with mesh identity, and an empty list or false opts a cluster out.
 	var fromSettings []features.Plan
-	if b.MeshIdentity == mesh.Yes {
+	if b.MeshIdentity == mesh.Yes || b.unreachedController {
 		fromSettings = b.Plans(&c.Settings.Identity)
 	}
 	planOf := func(feature *features.Feature) *features.Plan {
@@ -144,8 +145,10 @@ func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, wri
 			return facts.AccountExists(ctx, namespace, name, c.Around) != mesh.No
 		})
 	}
-	state, detail = b.partitionACLsState(planOf(features.PartitionACLs))
-	add(features.PartitionACLs, written.PartitionACLs, state, detail)
+	for _, feature := range []*features.Feature{features.PartitionACLs, features.AuditLog} {
+		state, detail = b.switchState(feature, planOf(feature))
+		add(feature, written.Switch(feature), state, detail)
+	}
 	return all
 }
 
@@ -176,10 +179,10 @@ func (b *brokers) oldProducersState(plan *features.Plan) (state, detail string) 
 	}
 }
 
-func (b *brokers) partitionACLsState(plan *features.Plan) (state, detail string) {
-	feature, own := features.PartitionACLs, b.PartitionACLs
+func (b *brokers) switchState(feature *features.Feature, plan *features.Plan) (state, detail string) {
+	own := b.Switch(feature)
 	written := own.Set && !own.Unknown
-	switch answer, why := b.partitionACLs(); {
+	switch answer, why := b.has(feature); {
 	case written && strings.EqualFold(own.Text, "false"), !written && plan == nil:
 		return "", ""
 	case written && !own.IsTrue() && b.usesPlugin():
@@ -189,7 +192,7 @@ func (b *brokers) partitionACLsState(plan *features.Plan) (state, detail string)
 	case answer == mesh.Yes:
 		return on, ""
 	case answer == mesh.Unknown:
-		return unknown, "cannot tell whether partition ACLs are on: " + why
+		return unknown, "cannot tell whether " + feature.On + ": " + why
 	case plan != nil:
 		return off, b.notApplied(feature, plan)
 	default:

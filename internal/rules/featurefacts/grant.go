@@ -166,7 +166,7 @@ type answer struct {
 }
 
 func answerOf(object verdict.Object, b *brokers) answer {
-	has, why := b.partitionACLs()
+	has, why := b.has(features.PartitionACLs)
 	return answer{has, object.String() + ": " + why}
 }
 
