@@ -130,7 +130,8 @@ func (PrincipalBuilder) skipFeatures(review *Review) {
 				review.skip(feature.Skipped, process.Container, fmt.Sprintf("container %s: %s was not applied, because the broker does not use mesh identity", process.Name(), feature.Setting))
 			case process.Owner == nil: // an operator's controllers get the properties from its resource
 				review.skip(feature.Skipped, process.Container, fmt.Sprintf(
-					"container %s: %s was not applied, because the controller does not use mesh identity; changes of topics and ACLs are not logged", process.Name(), feature.Setting))
+					"container %s: %s was not applied, because the controller does not use mesh identity; to log changes of topics and ACLs, give it the plugin, %s=true and the authorizer %s",
+					process.Name(), feature.Setting, feature.Property, identity.CountingAuthorizer))
 			}
 		}
 	}
