@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
@@ -56,6 +57,8 @@ type Report struct {
 	// Flows lists the clients of each Kafka cluster, with the topics that they may write and read. It
 	// is set by AddFlows.
 	Flows []flow.Cluster `json:"flows,omitempty"`
+	// Usage says which grants are in use. AddFlows sets it for the Kafka clusters whose traffic was read.
+	Usage []aclusage.Report `json:"usage,omitempty"`
 	// Webhooks lists the webhooks that receive these pods: the mutating ones in call order, then
 	// the validating ones.
 	Webhooks []Webhook `json:"webhooks"`
@@ -66,6 +69,8 @@ type Report struct {
 	working []string
 	// toKafka lists the connections of Kafka clients, also those that reach no broker.
 	toKafka []flow.Connection
+	// unrouted lists the blocked connections whose address has no server.
+	unrouted []Connection
 	// nodes and survey are the input of Compare. survey is set by Survey.
 	nodes  []multicluster.Node
 	survey *multicluster.Cluster

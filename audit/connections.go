@@ -53,6 +53,7 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 	if slices.Contains(network.Unlisted, podsElsewhereUnread) {
 		r.ConnectionsUnread = podsElsewhereUnread
 	}
+	state := c.state(s)
 	for _, member := range network.Members {
 		if !c.covers(member.Object.Namespace) && !managesKafka(member) {
 			continue
@@ -67,11 +68,12 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 			r.ClientModes = r.ClientModes.plus(member.Proxy.Mode())
 		}
 		for _, one := range append(connections, slices.DeleteFunc(network.DuringRestart(ctx, member), c.isElsewhere)...) {
-			r.noteKafkaClient(c, one, network.PrincipalIfConnected(ctx, member, one))
+			r.noteKafkaClient(ctx, c, state, one, network.PrincipalIfConnected(ctx, member, one))
 			switch {
 			case one.Server != nil && len(one.Server.Ports) > 0:
 				r.addConnection(one)
 			case one.Protocol != links.OtherProtocol && one.Answer == mesh.No && c.covers(one.From.Object.Namespace):
+				r.unrouted = append(r.unrouted, Connection{From: one.From.Object, To: one.To, Answer: one.Answer, Because: one.Because, Fix: one.Fix})
 				r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s: %s", one.From.Object, one.To, one.Because)})
 			}
 		}
@@ -114,7 +116,7 @@ func (r *Report) addConnection(c *pipeline.Connection) {
 }
 
 // noteKafkaClient records a connection for the graph, unless it is between the parts of a cluster.
-func (r *Report) noteKafkaClient(c *Cluster, one *pipeline.Connection, principal string) {
+func (r *Report) noteKafkaClient(ctx context.Context, c *Cluster, state surroundings.Surroundings, one *pipeline.Connection, principal string) {
 	noted := flow.Connection{From: one.From.Object, To: one.To, Principal: principal, Because: one.Because, Answer: one.Answer}
 	switch server := one.Server; {
 	case one.Rule != "":
@@ -126,15 +128,22 @@ func (r *Report) noteKafkaClient(c *Cluster, one *pipeline.Connection, principal
 	case one.Protocol != links.Kafka || !c.covers(one.From.Object.Namespace):
 		return
 	}
+	if one.Answer == mesh.No && principal == "" {
+		_, noted.Account, _ = strings.Cut(one.From.Account(), "/sa/")
+		noted.Secrets = links.NewClient(ctx, one.From, nil, state).Secrets
+	}
 	r.toKafka = append(r.toKafka, noted)
 }
 
 // AddFlows evaluates the ACLs of the Kafka clusters for their clients, and reports those that stop
 // Strimzi's User Operator.
 func (r *Report) AddFlows(sources []flow.Source) {
-	r.Flows = flow.Build(sources, r.toKafka)
+	r.Flows, r.Usage = flow.Build(sources, r.toKafka), nil
 	for i := range sources {
 		source := &sources[i]
+		if source.Traffic != nil {
+			r.Usage = append(r.Usage, source.Usage())
+		}
 		namespace, _, _ := strings.Cut(source.Name, "/")
 		// The Roles controller may have reported the same.
 		if problem := Problem(health.UnreadableACLs(namespace, source.Unreadable)); source.Unreadable.Count > 0 && !slices.Contains(r.Problems, problem) {
@@ -197,7 +206,7 @@ func (r *Report) writeConnections(out *strings.Builder, style report.Style) {
 	if r.ConnectionsUnread != "" {
 		fmt.Fprintf(out, "\nCannot determine the connections: %s\n", r.ConnectionsUnread)
 	}
-	broken := slices.DeleteFunc(slices.Clone(r.Connections), func(one Connection) bool { return one.Answer != mesh.No })
+	broken := slices.DeleteFunc(slices.Concat(r.Connections, r.unrouted), func(one Connection) bool { return one.Answer != mesh.No })
 	if len(broken) == 0 {
 		return
 	}
@@ -223,6 +232,9 @@ func WriteDOT(to io.Writer, reports ...*Report) error {
 				noted[problem] = true
 				fmt.Fprintf(&out, "\t%q [shape=note];\n", fmt.Sprintf("%s: %s [%s]", problem.Severity, problem.Message, problem.Code))
 			}
+		}
+		for _, one := range r.unrouted {
+			fmt.Fprintf(&out, "\t%q -> %q [label=%q, color=%s];\n", one.From, one.To, one.Because, edgeColors[one.Answer])
 		}
 		for _, one := range r.Connections {
 			label := one.To

@@ -3,12 +3,14 @@ package audit
 import (
 	"cmp"
 	_ "embed"
+	"fmt"
 	"html/template"
 	"io"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -19,6 +21,9 @@ var page string
 //go:embed flow.html
 var flowSection string
 
+//go:embed topics.html
+var topicsSection string
+
 // pageTemplate is parsed on first use, since few runs need it.
 var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 	return template.New("page").Funcs(template.FuncMap{
@@ -27,8 +32,9 @@ var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 		"sentence": (*Report).Sentence, "served": (*Report).Served, "spread": (*ZoneSpread).Sentence,
 		"urgent": (*Issue).Urgent, "zonesUnknown": (*Report).ZonesUnknown,
 		"modes": (*Report).modesSentence, "counts": ModeCounts.String, "identityRows": (*Report).identityRows, "spans": spans, "hostAndPort": hostAndPort,
+		"unused": (*Report).unusedGrants, "permission": aclusage.Permission.Text, "unrouted": func(r *Report) []Connection { return r.unrouted },
 		"working": func(r *Report) []string { return r.working },
-	}).Parse(page + flowSection)
+	}).Parse(page + flowSection + topicsSection)
 })
 
 // WriteHTML writes the reports of one or more clusters as a self-contained page.
@@ -38,9 +44,10 @@ func WriteHTML(to io.Writer, reports ...*Report) error {
 		return err
 	}
 	var view pageView
-	for _, report := range reports {
-		graph := flow.Draw(report.Flows)
-		view.Reports = append(view.Reports, reportView{report, graph})
+	for i, report := range reports {
+		id := fmt.Sprint("cluster-", i)
+		graph := flow.Draw(id, report.Flows)
+		view.Reports = append(view.Reports, reportView{report, graph, id})
 		for graph != nil && len(view.Filters) < len(graph.Namespaces) {
 			view.Filters = append(view.Filters, len(view.Filters))
 		}
@@ -58,6 +65,7 @@ type pageView struct {
 type reportView struct {
 	Report *Report
 	Graph  *flow.Graph
+	ID     string
 }
 
 // span is a part of a text. Code marks one that was between backticks.

@@ -34,6 +34,7 @@ func (r *Report) WriteText(to io.Writer, style report.Style) error {
 	r.writeIdentity(&out, style)
 	r.writeZones(&out, style)
 	r.writeConnections(&out, style)
+	r.writeUsage(&out, style)
 	for i := range r.Issues {
 		r.Issues[i].write(&out, style)
 	}

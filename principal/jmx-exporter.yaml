@@ -84,6 +84,27 @@ rules:
     labels: {client_namespace: $1, client_account: $2, user: $3, client_id: $4}
     help: Partitions per second created or deleted by a client.
 
+  # These show whether the counters cover a whole cluster; see docs/usage.md.
+  - pattern: 'kafka.server<type=(Kafka|Controller)Server, name=ClusterId><>Value: ([\w-]+)'
+    name: kafka_server_cluster_id
+    type: GAUGE
+    value: 1
+    labels: {server: $1, kafka_cluster_id: $2}
+    help: Always 1. A label has the ID of the node's Kafka cluster.
+  - pattern: java.lang<type=Runtime><>StartTime
+    name: kafka_server_start_time_seconds
+    type: GAUGE
+    valueFactor: 0.001
+    help: When the node's JVM started, which resets its counters.
+  - pattern: kafka.controller<type=KafkaController, name=ActiveBrokerCount><>Value
+    name: kafka_controller_kafkacontroller_activebrokercount
+    type: GAUGE
+    help: Brokers that the controller considers active.
+  - pattern: kafka.controller<type=KafkaController, name=ActiveControllerCount><>Value
+    name: kafka_controller_kafkacontroller_activecontrollercount
+    type: GAUGE
+    help: 1 on the active controller.
+
   # For sizing; see docs/metrics.md.
   - pattern: kafka.server<type=KafkaRequestHandlerPool, name=RequestHandlerAvgIdlePercent><>OneMinuteRate
     name: kafka_server_request_handler_idle_ratio

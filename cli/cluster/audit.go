@@ -19,6 +19,7 @@ type ACLReader func(ctx context.Context, a *app.App, connection *ConnectionFlags
 
 func auditCommand(a *app.App, acls ACLReader) *cobra.Command {
 	var live bool
+	var prometheus app.PrometheusFlags
 	var l ConnectionFlags
 	var contexts []string
 	var output, failOn string
@@ -40,6 +41,9 @@ With -o html and -o json, the report also has the topics that each client may
 write and read, as Roles, KafkaUsers and Jobs declare them. With --live they
 come from the brokers' ACLs, and any format reports ACLs that stop Strimzi's
 User Operator. Use -o dot to draw the connections with Graphviz.
+
+With --prometheus, it lists the unused grants of each RoleBinding, KafkaUser and
+Job, and the page marks each client's topics as in use, unused or denied.
 
 With mesh identity, the report lists each broker's identity listeners, its
 plugin version, and whether its proxy holds the current secret. Blocked clients,
@@ -64,6 +68,9 @@ your $PATH.`,
   # Write an HTML report for two namespaces
   sluice audit -n streams -n events -o html > audit.html
 
+  # List the grants that were not used for 30 days
+  sluice audit --prometheus http://localhost:9090 --since 30d
+
   # Find out what would break in ambient mode
   sluice audit --assume-ambient events
 
@@ -72,12 +79,23 @@ your $PATH.`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
-			readsACLs := acls != nil && (live || output == "html" || output == "json")
+			metrics, err := prometheus.Client()
+			if err != nil {
+				return err
+			}
+			if metrics != nil && len(contexts) > 1 {
+				return errors.New("--prometheus takes one --kube-context, because pods in two clusters may have the same names; audit each in turn")
+			}
+			readsACLs := acls != nil && (live || metrics != nil || output == "html" || output == "json")
 			reports, failed := auditAll(ctx, a, l, contexts, func(l *ConnectionFlags, report *audit.Report) error {
 				if !readsACLs || len(report.Pods) == 0 {
+					if metrics != nil {
+						a.Warn(errors.New("the unused grants are unknown, because no brokers were audited; add their namespace with -n"))
+					}
 					return nil
 				}
 				sources, err := acls(ctx, a, l, live)
+				addTraffic(ctx, a, metrics, sources)
 				report.AddFlows(sources)
 				return err
 			})
@@ -100,6 +118,7 @@ your $PATH.`,
 	installationFlags(a, command, &l)
 	multiClusterFlags(command, &l.Cluster, &contexts)
 	l.podsFlag(command)
+	prometheus.Add(command)
 	a.AssumeAmbientFlag(command)
 	command.Flags().BoolVar(&live, "live", false, "read the brokers' ACLs by port-forward; this is full Kafka administration")
 	app.Choose(command, &output, "output", "o", "output format: `text|json|html|dot`", "text", "json", "html", "dot")

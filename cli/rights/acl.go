@@ -30,7 +30,7 @@ copy ACLs. Only apply and allow-controller modify a cluster's ACLs.`,
 }
 
 func aclDiff(a *app.App) *cobra.Command {
-	r := &aclOptions{App: a}
+	r := &diffOptions{aclOptions: aclOptions{App: a}}
 	var output string
 	command := &cobra.Command{
 		Use:   "diff OLD NEW | FILE --live | FILE --bootstrap HOST:PORT",
@@ -47,12 +47,19 @@ compared too.
 Each line covers all matching names, except those of a line with a longer
 prefix. User:* stands for every principal that is not listed separately.
 
+With --prometheus, each lost permission is marked as in use, unused or unknown.
+With --fail-on in-use, the exit code is then 1 if one is in use, 2 if one is
+unknown, and otherwise 0.
+
 Exit codes:
   0  the permissions are the same
   1  a principal gains or loses permissions, or an authorizer setting changes
   2  unknown, invalid usage or unreadable input`,
 		Example: `  # Review the permissions that a pull request changes
   sluice acl diff -f ../main/roles -f roles
+
+  # Fail if it revokes a permission that was used in the last week
+  sluice acl diff old/ new/ --prometheus http://localhost:9090 --fail-on in-use
 
   # Compare two overlays
   sluice acl diff -k ../main/overlays/prod -k overlays/prod
@@ -71,6 +78,7 @@ Exit codes:
 	r.ContextFlag(command)
 	r.SettingsFlag(command)
 	r.partitionACLsFlag(command)
+	r.usageFlags(command)
 	command.Flags().BoolVar(&r.ACLsOnly, "acls-only", false, "ignore the brokers' config in the manifests, and compare the ACLs alone")
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command

@@ -41,6 +41,9 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 		if fromBrokers {
 			err := r.addLiveACLs(ctx, source)
 			if err == nil {
+				var declared flow.Source
+				r.addDeclaredACLs(&declared, inv, unread)
+				source.Grants = declared.Grants
 				continue
 			}
 			err = fmt.Errorf("cannot read the ACLs from the brokers of %s, so the declared ones are shown: %w", one, err)
@@ -83,8 +86,9 @@ func findClusters(ctx context.Context, a *app.App, connection *cluster.Connectio
 func describeCluster(c *live.Cluster) flow.Source {
 	authorization := c.Authorization()
 	source := flow.Source{Name: c.String(), Config: authorization.Config, Open: errors.Is(authorization.Undecided, pods.ErrNoAuthorizer)}
-	source.PartitionACLs = runningSupport(c).Answer()
+	source.PartitionACLs, source.Naming = runningSupport(c).Answer(), c.Naming()
 	for _, broker := range c.Brokers {
+		source.Pods = append(source.Pods, broker.Root.At("metadata", "name").Text())
 		source.Nodes = append(source.Nodes, broker.Object, broker.Authorization.Brokers)
 		if broker.Authorization.Operated {
 			source.Nodes = append(source.Nodes, verdict.Object{Kind: "Kafka", Namespace: c.Namespace, Name: c.Names[0]})
@@ -132,7 +136,7 @@ func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory.Invento
 	if err != nil {
 		source.Unknown = err.Error() + "; sluice audit --live reads the brokers' ACLs"
 	}
-	source.ACLs = all.Bindings
+	source.ACLs, source.Grants = all.Bindings, r.Grants(all)
 	source.Config.SuperUsers = append(source.Config.SuperUsers, all.Config.SuperUsers...)
 	reasons := slices.Concat(all.Doubts, all.Warnings)
 	for _, group := range all.Uncertain {

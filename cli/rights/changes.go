@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 )
@@ -28,6 +29,13 @@ type permissionJSON struct {
 	But []pattern `json:"but,omitempty"`
 	// Deletes is "topic" or "records" if Delete stands for only one of them.
 	Deletes access.Deletion `json:"deletes,omitempty"`
+	// Usage covers the operations in Lost. It is set by acl diff --prometheus.
+	Usage []usageJSON `json:"usage,omitempty"`
+}
+
+type usageJSON struct {
+	Operations []string `json:"operations"`
+	aclusage.Answer
 }
 
 type pattern struct {
@@ -60,6 +68,11 @@ func namesOf(operations access.Operations) (names []string) {
 // writeChanges prints permission changes. If whole is true, the changes are relative to no
 // permissions and are printed as a plain list.
 func (r *aclOptions) writeChanges(changes []access.Change, asJSON, whole bool) error {
+	return r.writeMarked(aclusage.Unmarked(changes), asJSON, whole)
+}
+
+// writeMarked is writeChanges with the usage of the lost permissions.
+func (r *aclOptions) writeMarked(changes []aclusage.Change, asJSON, whole bool) error {
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	for _, change := range changes {
 		from := addresses{change.From.Only, change.From.But}
@@ -70,13 +83,16 @@ func (r *aclOptions) writeChanges(changes []access.Change, asJSON, whole bool) e
 			continue
 		}
 		item := changeJSON{Principals: change.Principals, addresses: from, Rights: []permissionJSON{}, Inherits: change.Inherits}
-		for _, one := range change.Rights {
+		for i, one := range change.Rights {
 			right := permissionJSON{pattern: patternOf(one.On), Gained: namesOf(one.Gained), Lost: namesOf(one.Lost), Deletes: one.Deletes}
 			if whole {
 				right.Operations, right.Gained = right.Gained, nil
 			}
 			for _, but := range one.But {
 				right.But = append(right.But, patternOf(but))
+			}
+			for _, part := range change.Lost[i] {
+				right.Usage = append(right.Usage, usageJSON{namesOf(part.Operations), part.Answer})
 			}
 			item.Rights = append(item.Rights, right)
 		}
@@ -90,7 +106,7 @@ func (r *aclOptions) writeChanges(changes []access.Change, asJSON, whole bool) e
 	return nil
 }
 
-func (r *aclOptions) printChange(change access.Change, from addresses, whole bool) error {
+func (r *aclOptions) printChange(change aclusage.Change, from addresses, whole bool) error {
 	style, who := r.OutputStyle(), inventory.Abbreviate(change.Principals)
 	if where := from.String(); where != "" {
 		who += ", " + where
@@ -99,8 +115,8 @@ func (r *aclOptions) printChange(change access.Change, from addresses, whole boo
 		return err
 	}
 	var rows [][]string
-	for _, one := range change.Rights {
-		rows = append(rows, permissionRows(one, whole)...)
+	for i, one := range change.Rights {
+		rows = append(rows, permissionRows(one, change.Lost[i], whole)...)
 	}
 	switch {
 	case change.Inherits:
@@ -117,7 +133,7 @@ var deletions = map[access.Deletion]string{
 	access.DeletesRecords: " (Delete: records only; Delete on the cluster covers the topic)",
 }
 
-func permissionRows(one access.Permission, whole bool) (rows [][]string) {
+func permissionRows(one access.Permission, lost []aclusage.Part, whole bool) (rows [][]string) {
 	on := one.On.String()
 	if len(one.But) > 0 {
 		but := make([]string, len(one.But))
@@ -136,9 +152,12 @@ func permissionRows(one access.Permission, whole bool) (rows [][]string) {
 	}
 	if whole {
 		add("", one.Gained)
-	} else {
-		add("+", one.Gained)
+	} else if add("+", one.Gained); lost == nil {
 		add("-", one.Lost)
+	}
+	for _, part := range lost {
+		add("-", part.Operations)
+		rows[len(rows)-1] = append(rows[len(rows)-1], part.String())
 	}
 	if rows == nil {
 		return [][]string{{"", "nothing", on}}

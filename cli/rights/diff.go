@@ -12,12 +12,13 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) error {
+func (r *diffOptions) diff(ctx context.Context, arguments []string, asJSON bool) error {
 	switch live := r.brokers.given(); {
 	case live && len(arguments) != 1:
 		return errors.New("with --live or --bootstrap, specify exactly one set of ACLs to compare with the broker's")
@@ -26,11 +27,18 @@ func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) 
 	case !live && arguments[0] == app.StandardInput && arguments[1] == app.StandardInput:
 		return errors.New("standard input can be read only once; save one of the two sets to a file")
 	}
+	client, err := r.counters()
+	if err != nil {
+		return err
+	}
 	before, err := r.read(ctx, arguments[:1], false)
 	if err != nil {
 		return err
 	}
 	after, err := r.read(ctx, arguments[1:], r.brokers.given())
+	if err == nil && client != nil {
+		err = r.readTraffic(ctx, client, before, after)
+	}
 	if err != nil {
 		return err
 	}
@@ -38,7 +46,7 @@ func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) 
 }
 
 // compare prints the differences. It reports none only if nothing that is unknown could be one.
-func (r *aclOptions) compare(before, after *inventory.Set, asJSON bool) error {
+func (r *diffOptions) compare(before, after *inventory.Set, asJSON bool) error {
 	if before.Open() != after.Open() && before.Configured && after.Configured {
 		return r.reportSwitch(before, after, asJSON)
 	}
@@ -52,21 +60,22 @@ func (r *aclOptions) compare(before, after *inventory.Set, asJSON bool) error {
 		after.Config = before.Config
 	}
 	unknown = append(unknown, r.alignSupport(before, after)...)
-	changes := access.Compare(before.Index(), after.Index())
+	changes := r.changes(before.Index(), after.Index())
 	settings := changedSettings(before, after)
 	if len(changes)+len(settings) == 0 && len(unknown) > 0 {
 		return errors.Join(append(inventory.Limited(unknown), errors.New("the ACLs that could be read give the same permissions, but other differences cannot be ruled out"))...)
 	}
-	if err := r.writeChanges(changes, asJSON, false); err != nil {
+	if err := r.writeMarked(changes, asJSON, false); err != nil {
 		return err
 	}
 	if len(changes)+len(settings) == 0 {
 		return nil
 	}
+	incomplete := len(unknown) > 0 || changesAuthorizer(before, after)
 	for _, note := range slices.Concat(settings, inventory.Limited(slices.DeleteFunc(unknown, isPrinted)), inventory.Limited(retained(before, after))) {
 		r.Warn(note)
 	}
-	return app.Exit(app.ExitFindings, nil)
+	return r.conclude(changes, incomplete)
 }
 
 // alignSupport gives a side that does not show whether partition ACLs are on the support of the
@@ -89,24 +98,24 @@ func (r *aclOptions) alignSupport(before, after *inventory.Set) (reasons []error
 }
 
 // reportSwitch prints the effect of turning authorization on or off.
-func (r *aclOptions) reportSwitch(before, after *inventory.Set, asJSON bool) error {
+func (r *diffOptions) reportSwitch(before, after *inventory.Set, asJSON bool) error {
 	everything := access.New(nil, access.Config{AllowIfNone: true})
 	note := errors.New("authorization is turned off: without an authorizer, every client may do everything")
-	var changes []access.Change
+	var changes []aclusage.Change
 	if before.Open() {
 		note = errors.New("authorization is turned on: until now, every client could do everything")
 	}
 	switch {
 	case before.Undecided == nil:
-		changes = access.Compare(before.Index(), everything)
+		changes = r.changes(before.Index(), everything)
 	case after.Undecided == nil:
-		changes = access.Compare(everything, after.Index())
+		changes = r.changes(everything, after.Index())
 	}
-	if err := r.writeChanges(changes, asJSON, false); err != nil {
+	if err := r.writeMarked(changes, asJSON, false); err != nil {
 		return err
 	}
 	r.Warn(note)
-	return app.Exit(app.ExitFindings, nil)
+	return r.conclude(changes, before.Open())
 }
 
 // changedSettings lists the authorizer settings that differ, whether or not a permission changes yet.
@@ -114,8 +123,8 @@ func changedSettings(before, after *inventory.Set) (notes []error) {
 	if !before.Configured || !after.Configured {
 		return nil
 	}
-	if was, is := before.Authorizer, after.Authorizer; was != is && was != "" && is != "" {
-		notes = append(notes, fmt.Errorf("the authorizer changes from %s to %s", was, is))
+	if changesAuthorizer(before, after) {
+		notes = append(notes, fmt.Errorf("the authorizer changes from %s to %s", before.Authorizer, after.Authorizer))
 	}
 	if was, is := before.Partitions, after.Partitions; was.Off && is.On {
 		notes = append(notes, errors.New("partition ACLs are turned on"))
@@ -132,6 +141,10 @@ func changedSettings(before, after *inventory.Set) (notes []error) {
 		notes = append(notes, fmt.Errorf("super.users changes for %s", inventory.Abbreviate(changed)))
 	}
 	return notes
+}
+
+func changesAuthorizer(before, after *inventory.Set) bool {
+	return before.Authorizer != after.Authorizer && before.Authorizer != "" && after.Authorizer != ""
 }
 
 // difference returns the sorted texts that are in only one of two lists.

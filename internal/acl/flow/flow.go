@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -40,6 +40,12 @@ type Source struct {
 	// Unknown explains why ACLs, including Deny ACLs, may be missing. Notes qualify the rest.
 	Unknown string
 	Notes   []string
+	// Pods names the brokers' pods. Naming gives the principal of a service account, and may be nil.
+	Pods   []string
+	Naming func(namespace, name string) string
+	// Grants has the declared ACLs by object. Traffic is nil unless it was asked for.
+	Grants  []aclusage.Grant
+	Traffic *aclusage.Traffic
 }
 
 // Connection is a workload's connection to Kafka. Server is zero if no broker is behind the address.
@@ -47,6 +53,9 @@ type Connection struct {
 	From, Server           verdict.Object
 	To, Principal, Because string
 	Answer                 mesh.Answer
+	// Account and Secrets name the service account and Secrets of a client that cannot connect.
+	Account string
+	Secrets map[string]bool
 }
 
 // Cluster is a Kafka cluster with its clients.
@@ -58,6 +67,10 @@ type Cluster struct {
 	Unknown string   `json:"unknown,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
 	Clients []Client `json:"clients"`
+	Topics  []Topic  `json:"topics,omitempty"`
+
+	// traffic describes the period of the traffic in Topics, if there is any.
+	traffic string
 }
 
 // The values of Cluster.ACLs.
@@ -84,18 +97,13 @@ type Client struct {
 // Build assigns the connections to the clusters, and evaluates the ACLs for each client. It omits a
 // cluster without clients.
 func Build(sources []Source, connections []Connection) (all []Cluster) {
-	groups := make([][]Connection, len(sources)+1)
-	for _, one := range connections {
-		at := slices.IndexFunc(sources, func(s Source) bool { return s.has(one.Server) })
-		if at < 0 {
-			groups[len(sources)] = append(groups[len(sources)], one)
-		} else if !sources[at].has(one.From) {
-			groups[at] = append(groups[at], one)
-		}
+	var clusters []*rights
+	for i := range sources {
+		clusters = append(clusters, newRights(&sources[i]))
 	}
-	elsewhere := Source{Unknown: "no running brokers were found behind these addresses"}
-	for i, source := range append(slices.Clone(sources), elsewhere) {
-		if cluster := source.build(groups[i]); len(cluster.Clients) > 0 {
+	groups := assign(clusters, connections)
+	for i, one := range append(clusters, newRights(&Source{Unknown: "no running brokers were found behind these addresses"})) {
+		if cluster := build(one, groups[i]); len(cluster.Clients)+len(cluster.Topics) > 0 {
 			all = append(all, cluster)
 		}
 	}
@@ -108,7 +116,8 @@ func (s *Source) has(object verdict.Object) bool {
 	})
 }
 
-func (s *Source) build(connections []Connection) Cluster {
+func build(rights *rights, connections []Connection) Cluster {
+	s := rights.Source
 	cluster := Cluster{Name: s.Name, ACLs: declared, Unknown: s.Unknown, Notes: slices.Clone(s.Notes)}
 	switch {
 	case s.Name == "":
@@ -122,7 +131,6 @@ func (s *Source) build(connections []Connection) Cluster {
 	slices.SortStableFunc(connections, func(a, b Connection) int {
 		return cmp.Or(cmp.Compare(a.From.String(), b.From.String()), links.Compare(a.Answer, b.Answer))
 	})
-	rights := newRights(s)
 	unused, seen := rights.principals(), map[[3]string]bool{}
 	for _, one := range connections {
 		key := [3]string{one.From.String(), one.Principal}
@@ -142,12 +150,19 @@ func (s *Source) build(connections []Connection) Cluster {
 		}
 		cluster.Clients = append(cluster.Clients, rights.of(Client{Principal: principal}))
 	}
+	switch rights.addTopics(&cluster); {
+	case s.Traffic == nil:
+	case s.Traffic.Gap != "":
+		cluster.traffic = "the traffic is incomplete: " + s.Traffic.Gap
+	default:
+		cluster.traffic = "traffic " + aclusage.Period(s.Traffic.From, s.Traffic.To)
+	}
 	return cluster
 }
 
-// account returns the service account in a principal that is a SPIFFE ID.
-func (c *Client) account() (namespace, name string, ok bool) {
-	_, path, _ := strings.Cut(strings.TrimPrefix(c.Principal, "User:spiffe://"), "/ns/")
-	namespace, name, ok = strings.Cut(path, "/sa/")
-	return namespace, name, ok && strings.HasPrefix(c.Principal, "User:spiffe://")
+// Usage says which grants are in use. It needs Traffic.
+func (s *Source) Usage() aclusage.Report {
+	report := s.Traffic.Review(s.Name, s.Grants, access.New(s.ACLs, s.Config))
+	report.Unknown = cmp.Or(report.Unknown, s.Unknown)
+	return report
 }

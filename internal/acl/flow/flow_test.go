@@ -64,7 +64,7 @@ func TestTopicsOfAClient(t *testing.T) {
 		"allow if none":            {Source{Config: access.Config{AllowIfNone: true}}, "all topics (only those without any ACL)", "all topics (only those without any ACL)"},
 	} {
 		test.source.Name, test.source.Nodes = "events/kafka", []verdict.Object{brokers}
-		rows := Draw(Build([]Source{test.source}, []Connection{{From: till, Server: brokers, Principal: tillsPrincipal, Answer: mesh.Yes}})).Groups[0].Rows
+		rows := Draw("", Build([]Source{test.source}, []Connection{{From: till, Server: brokers, Principal: tillsPrincipal, Answer: mesh.Yes}})).Groups[0].Rows
 		if len(rows) != 1 || strings.Join(rows[0].Write, ", ") != test.write || strings.Join(rows[0].Read, ", ") != test.read {
 			t.Errorf("%s: %+v", name, rows)
 		}
@@ -76,7 +76,7 @@ func TestClientsOfACluster(t *testing.T) {
 	idle.Principal, receipt.Principal = "User:spiffe://cluster.local/ns/billing/sa/idle", "Sluice:owner/"+tillsPrincipal
 	source := Source{Name: "events/kafka", Nodes: []verdict.Object{brokers}, ACLs: []access.Binding{allow(access.Write, "ord*"), idle, receipt}}
 	other := verdict.Object{Kind: "Pod", Namespace: "shop", Name: "other"}
-	graph := Draw(Build([]Source{source}, []Connection{
+	graph := Draw("", Build([]Source{source}, []Connection{
 		{From: till, Server: brokers, Principal: tillsPrincipal, Answer: mesh.Yes},
 		{From: till, Server: brokers, Principal: tillsPrincipal, Answer: mesh.No},
 		{From: brokers, Server: brokers, Answer: mesh.Yes},

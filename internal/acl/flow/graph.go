@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -26,6 +27,9 @@ type Graph struct {
 	Namespaces []string
 	Groups     []Group
 	Sources    []SourceNote
+	Lanes      []Lanes
+	// ID starts the IDs of its elements.
+	ID string
 }
 
 // SourceNote says where the ACLs of some clusters come from.
@@ -53,11 +57,11 @@ type Row struct {
 }
 
 // Draw lays out the clusters. It returns nil if there are none.
-func Draw(clusters []Cluster) *Graph {
+func Draw(id string, clusters []Cluster) *Graph {
 	if len(clusters) == 0 {
 		return nil
 	}
-	g, total := &Graph{}, 0
+	g, total := &Graph{ID: id}, 0
 	for i := range clusters {
 		cluster := &clusters[i]
 		g.addSource(cluster)
@@ -66,6 +70,11 @@ func Draw(clusters []Cluster) *Graph {
 		for _, client := range cluster.Clients {
 			byNamespace[client.namespace()] = append(byNamespace[client.namespace()], client)
 		}
+		for _, topic := range cluster.Topics {
+			for _, arrow := range topic.arrows() {
+				g.Namespaces = append(g.Namespaces, arrow.from().namespace())
+			}
+		}
 		users := usersOf(cluster)
 		for _, namespace := range slices.Sorted(maps.Keys(byNamespace)) {
 			g.Namespaces, g.Groups = append(g.Namespaces, namespace), append(g.Groups, newGroup(cluster, users, namespace, byNamespace[namespace]))
@@ -73,6 +82,9 @@ func Draw(clusters []Cluster) *Graph {
 	}
 	slices.Sort(g.Namespaces)
 	g.Namespaces = slices.Compact(g.Namespaces)
+	for i := range clusters {
+		g.addLanes(&clusters[i], fmt.Sprint(id, "-topic-", i))
+	}
 	for i := range g.Groups {
 		group := &g.Groups[i]
 		group.Index, _ = slices.BinarySearch(g.Namespaces, group.Namespace)
@@ -100,6 +112,9 @@ func (g *Graph) addSource(cluster *Cluster) {
 		note.Text = "topics according to the brokers' ACLs"
 	default:
 		note.Text = "topics as declared by Roles, KafkaUsers and Jobs; sluice audit --live reads the brokers' ACLs instead"
+	}
+	if cluster.traffic != "" {
+		note.Text += "; " + cluster.traffic
 	}
 	if at := slices.IndexFunc(g.Sources, func(other SourceNote) bool { return other.Text == note.Text && slices.Equal(other.Notes, note.Notes) }); at >= 0 {
 		g.Sources[at].Clusters += ", " + note.Clusters
@@ -149,7 +164,7 @@ func (c *Client) namespace() string {
 	if c.Workload.Name != "" {
 		return cmp.Or(c.Workload.Namespace, otherPrincipals)
 	}
-	if namespace, _, ok := c.account(); ok {
+	if namespace, _, ok := aclusage.Account(c.Principal); ok {
 		return namespace
 	}
 	return otherPrincipals
@@ -160,7 +175,7 @@ func (c *Client) title() (name, kind string) {
 	if c.Workload.Name != "" {
 		return c.Workload.Name, c.Workload.Kind
 	}
-	if _, name, ok := c.account(); ok {
+	if _, name, ok := aclusage.Account(c.Principal); ok {
 		return name, "ServiceAccount"
 	}
 	return strings.TrimPrefix(c.Principal, "User:"), "User"

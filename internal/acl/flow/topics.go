@@ -112,11 +112,7 @@ func (r *rights) topics(principal string) []Topics {
 		}
 		seen[b.Pattern] = true
 		one := topicsOf(b.Pattern)
-		example := one.Name
-		if one.Prefixed {
-			example += "\x00" // no longer pattern matches it
-		}
-		one.Write, one.Read = r.may(principal, access.Write, example), r.may(principal, access.Read, example)
+		one.Write, one.Read = r.may(principal, access.Write, one.example()), r.may(principal, access.Read, one.example())
 		if one.Write != mesh.No || one.Read != mesh.No {
 			if one.Note = exceptions(one, acls); isPartition {
 				one.Note = "one partition"
@@ -169,6 +165,14 @@ func exceptions(within Topics, acls []access.Binding) string {
 		return ""
 	}
 	return "except " + strings.Join(slices.Compact(all), ", ")
+}
+
+// example returns a name that no longer pattern matches.
+func (t Topics) example() string {
+	if t.Prefixed {
+		return t.Name + "\x00"
+	}
+	return t.Name
 }
 
 func (t Topics) label() string {
