@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
+	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
 	"github.com/sluice-dev/sluice/mesh"
@@ -126,7 +127,7 @@ type Problem struct {
 
 // Audit checks a cluster against the given Sluice settings.
 func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error) {
-	if c.forbidden != nil {
+	if c.forbidden != nil && fallback.Of(ctx) == nil {
 		return nil, c.forbidden
 	}
 	report := &Report{Cluster: c.Address, Assumes: c.moved.Assumption(), Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []ZoneSpread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
@@ -196,16 +197,34 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	if len(report.Pods) > 0 || len(c.names.Namespaces) > 0 {
 		report.checkConnections(ctx, c, s)
 	}
-	report.checkBlocked(ctx, c, s)
 	report.checkReplicas(ctx, c, catalogue, state)
-	report.checkWebhooks(c)
-	report.checkInstallation(ctx, c)
-	if err := c.CheckTrustDomain(ctx, &s); err != nil {
-		report.Problems = append(report.Problems, Problem{verdict.PrincipalTrustDomain, verdict.Error, err.Error()})
+	report.checkSluice(ctx, c, s)
+	report.checkStatus(ctx, c)
+	if err := report.checkBindings(ctx, c, s); err != nil {
+		return nil, err
 	}
-	report.checkPolicy(c, &s)
+	report.reportForbidden(ctx)
 	report.Conclude()
 	return report, nil
+}
+
+// checkSluice runs the checks that need the webhook configurations.
+func (r *Report) checkSluice(ctx context.Context, c *Cluster, s settings.Settings) {
+	if c.forbidden != nil {
+		if len(r.Meshes) == 0 {
+			r.Meshes = []Mesh{{string(mesh.Unknown), string(mesh.Unknown)}}
+		}
+		r.Problems = append(r.Problems, Problem{incomplete, verdict.Warning,
+			"the state of Istio, the webhook and the Roles controller is unknown; ask for permission to list webhook configurations, and deployments in namespace " + c.names.RootNamespace})
+		return
+	}
+	r.checkBlocked(ctx, c, s)
+	r.checkWebhooks(c)
+	r.checkInstallation(ctx, c)
+	if err := c.CheckTrustDomain(ctx, &s); err != nil {
+		r.Problems = append(r.Problems, Problem{verdict.PrincipalTrustDomain, verdict.Error, err.Error()})
+	}
+	r.checkPolicy(c, &s)
 }
 
 // checkAdmission reports a pod that missed the webhook when it was created.

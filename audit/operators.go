@@ -28,7 +28,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Resource is an operator's workload, or a resource that an operator manages, with its findings.
+// Resource is an operator's workload, a resource that an operator manages or a RoleBinding, with its findings.
 type Resource struct {
 	Object   verdict.Object    `json:"object"`
 	Findings []verdict.Finding `json:"findings"`

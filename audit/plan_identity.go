@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/meshid/features"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/meshid/rotation"
 	"github.com/sluice-dev/sluice/mutators"
@@ -28,6 +29,7 @@ var identityProperties = []struct {
 	{identity.LimitsProperty, verdict.PrincipalClients},
 	{identity.OldProducersProperty, verdict.PrincipalOldProducers},
 	{identity.PartitionACLsProperty, verdict.PrincipalPartitionACLs},
+	{features.AuditLog.Property, features.AuditLog.Changed},
 }
 
 // identityChanges compares a running Kafka pod with the next one. The reason codes in a pod's summary

@@ -73,11 +73,7 @@ func (r *Report) checkStatus(ctx context.Context, c *Cluster) {
 }
 
 // reportForbidden names the permissions without which an audit of some namespaces is incomplete.
-func (r *Report) reportForbidden(ctx context.Context, c *Cluster) {
-	if c.forbidden != nil {
-		r.Problems = append(r.Problems, Problem{incomplete, verdict.Warning,
-			"the state of Istio, the webhook and the Roles controller is unknown; ask for permission to list webhook configurations, and deployments in namespace " + c.names.RootNamespace})
-	}
+func (r *Report) reportForbidden(ctx context.Context) {
 	var names []string
 	for _, resource := range fallback.Of(ctx).Forbidden() {
 		name, _, _ := strings.Cut(resource, ".")

@@ -194,9 +194,17 @@ invalid-role:
   shows: acl/invalid-role
 undelegated-name:
   title: The name is not delegated to the Role's namespace
-  look: kubectl get roles -n KAFKA_NAMESPACE -o yaml | grep -B8 grant
-  shows: no rule with the verb grant that covers the name
-  fix: Delegate the name to the namespace as shown in docs/roles.md, or move the Role to Kafka's namespace.
+  look: sluice acl status -n NAMESPACE
+  shows: a binding that is requested, refused or partly applied, and the owner of the name
+  fix: Ask the namespace that owns the name to approve the request, as in docs/teams.md. If none does, ask Kafka's administrators to grant it.
+delegation-to-missing-namespace:
+  rules: [acl/missing-namespace]
+  look: sluice acl status -n NAMESPACE
+  shows: that your name belongs to a misspelled or deleted namespace
+overlapping-delegation:
+  rules: [acl/overlapping-delegation]
+  look: sluice audit -n KAFKA_NAMESPACE
+  shows: two namespaces that may grant the same names
 role-outside-kafka:
   rules: [acl/role-outside-kafka-namespace]
   look: kubectl describe rolebinding NAME

@@ -137,7 +137,11 @@
   causes: [invalid-role]
 - lines: ['NotDelegated...Kafka cluster ']
   says: A Role grants something that its namespace may not grant.
-  causes: [undelegated-name, role-outside-kafka]
+  causes: [undelegated-name, role-outside-kafka, delegation-to-missing-namespace]
+- lines: ['Kafka cluster ...: Kafka has ... may Delete topic']
+  says: A Role lets an account delete a topic.
+  normal: for the team that owns the topic
+  causes: [overlapping-delegation]
 - lines: ['Kafka cluster ...: Kafka has ... may ... all topics']
   says: A Role grants an operation on every topic.
   normal: for backups, mirrors and consoles

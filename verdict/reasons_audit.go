@@ -36,6 +36,18 @@ var auditReasons = []Reason{
 		Do: "For withheld ACLs, kubectl events --all-namespaces --types Warning names each binding and the reason. Waiting changes need no action.",
 	},
 	{
+		Code: "audit/binding-not-applied", Outcome: OutcomeProblem,
+		Title: "A RoleBinding is not fully applied in Kafka",
+		Why:   "The Roles controller has refused a part of it, waits for another team's approval, or cannot reach Kafka. The audit checks this for the namespaces of -n.",
+		Do:    "sluice acl status -n NAMESPACE shows the reason.",
+	},
+	{
+		Code: "audit/incomplete", Outcome: OutcomeProblem,
+		Title: "Parts of the cluster could not be read",
+		Why:   "With the permissions of one namespace, the audit cannot see Istio, Sluice, or the brokers and policies in other namespaces. It reports no problems of theirs.",
+		Do:    "Ask for the permissions in the message, or ask a cluster administrator to run the same audit.",
+	},
+	{
 		Code: AuditLate, Outcome: OutcomeProblem,
 		Title: "Sluice's webhook runs after Istio's",
 		Why: "The API server calls mutating webhooks in order of their configuration names. If Istio's runs first, it " +

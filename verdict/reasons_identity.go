@@ -8,8 +8,6 @@ const (
 	PrincipalAlready              Code = "principal-builder/already"
 	PrincipalAnonymous            Code = "principal-builder/anonymous"
 	PrincipalAnonymousStays       Code = "principal-builder/anonymous-stays"
-	PrincipalAuditLog             Code = "principal-builder/audit-log"
-	PrincipalAuditLogSkipped      Code = "principal-builder/audit-log-skipped"
 	PrincipalBack                 Code = "principal-builder/back"
 	PrincipalAccount              Code = "principal-builder/default-account"
 	PrincipalClients              Code = "principal-builder/clients"
@@ -112,13 +110,13 @@ var identityReasons = []Reason{
 		Do:    "Fix what the message names, and run sluice inject --super-user again.",
 	},
 	{
-		Code: PrincipalAuditLog, Outcome: OutcomeChange,
+		Code: "principal-builder/audit-log", Outcome: OutcomeChange,
 		Title: "Requested the audit log",
 		Why:   "The setting identity.auditLog enables this. The plugin's counting authorizers allow the same requests as Kafka's own, and write JSON lines to the container's standard error.",
 		Do:    "Restart the brokers and the controllers, and collect the log of both. In a Strimzi or Koperator cluster the controllers now need the plugin too: delete any that was created while the webhook was unavailable. See docs/audit-log.md.",
 	},
 	{
-		Code: PrincipalAuditLogSkipped, Outcome: OutcomeSkip,
+		Code: "principal-builder/audit-log-skipped", Outcome: OutcomeSkip,
 		Title: "The setting identity.auditLog does not take effect on this node",
 		Why: "The audit log needs a Kafka version that the plugin supports, and StandardAuthorizer or AclAuthorizer. Sluice never adds an authorizer, replaces a custom one or overrides " +
 			"sluice.audit.log, and it only configures nodes with mesh identity. The requests that this node decides are not logged.",

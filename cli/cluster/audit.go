@@ -6,10 +6,12 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -58,7 +60,8 @@ configurations, to list Deployments and ConfigMaps in istiod's namespace, and to
 get Sluice's settings and the ConfigMaps that pods refer to. It also lists
 StatefulSets, Deployments and DaemonSets, and gets the controller's Leases and
 the metadata of the Secret sluice-identity; without these permissions it reports
-"unknown".
+"unknown". With -n, the view role of those namespaces is enough for a partial
+report.
 
 To run it as "kubectl sluice audit", install the binary as kubectl-sluice on
 your $PATH.`,
@@ -87,7 +90,7 @@ your $PATH.`,
 				return errors.New("--prometheus takes one --kube-context, because pods in two clusters may have the same names; audit each in turn")
 			}
 			readsACLs := acls != nil && (live || metrics != nil || output == "html" || output == "json")
-			reports, failed := auditAll(ctx, a, l, contexts, func(l *ConnectionFlags, report *audit.Report) error {
+			reports, failed := auditAll(ctx, a, l, contexts, func(ctx context.Context, l *ConnectionFlags, report *audit.Report) error {
 				if !readsACLs || len(report.Pods) == 0 {
 					if metrics != nil {
 						a.Warn(errors.New("the unused grants are unknown, because no brokers were audited; add their namespace with -n"))
@@ -129,13 +132,14 @@ your $PATH.`,
 
 // auditAll audits the clusters in turn. A cluster that fails is omitted from the reports and
 // included in the error.
-func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []string, complete func(*ConnectionFlags, *audit.Report) error) (reports []*audit.Report, failed error) {
+func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []string, complete func(context.Context, *ConnectionFlags, *audit.Report) error) (reports []*audit.Report, failed error) {
 	if len(contexts) == 0 {
 		contexts = []string{""}
 	}
 	var unread []string
 	for _, name := range contexts {
 		l.Cluster.Context, l.loaded = name, nil
+		ctx := fallback.With(ctx, l.Names.Namespaces...)
 		cluster, settings, err := l.Look(ctx, a)
 		var report *audit.Report
 		if err == nil {
@@ -143,7 +147,10 @@ func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []str
 		}
 		if err == nil {
 			l.loaded = &loadedState{cluster, settings}
-			err = complete(&l, report)
+			err = complete(ctx, &l, report)
+		}
+		if apierrors.IsForbidden(err) && len(l.Names.Namespaces) == 0 {
+			err = fmt.Errorf("%w; to audit only your own namespace, name it with -n", err)
 		}
 		switch {
 		case err == nil:

@@ -130,6 +130,9 @@ func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory.Invento
 		r.Cluster = r.BrokersNamespace + "/" + labelOf(&inv.Roles, r.brokers.chosen)
 	}
 	err = errors.Join(err, r.selected().AddRoles(all))
+	if err == nil {
+		err = all.Hidden
+	}
 	if err == nil && !all.Managed && len(all.Objects)+len(all.Bindings) == 0 {
 		err = errors.New("no Role, KafkaUser or Job declares ACLs")
 	}

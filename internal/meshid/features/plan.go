@@ -37,7 +37,7 @@ var (
 		"partition ACLs are off", "partition ACLs are on", "partition ACLs",
 	}
 	AuditLog = &Feature{
-		"audit-log", "identity.auditLog", "sluice.audit.log", verdict.PrincipalAuditLog, verdict.PrincipalAuditLogSkipped,
+		"audit-log", "identity.auditLog", "sluice.audit.log", "principal-builder/audit-log", "principal-builder/audit-log-skipped",
 		"the audit log is off", "the audit log is on", "the audit log",
 	}
 )

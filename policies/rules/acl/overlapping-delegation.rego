@@ -14,7 +14,7 @@ package sluice.acl
 #   since: "0.3"
 #   proves: risk
 #   symptom: |
-#     org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.
+#     Normal  Applied  rolebinding/cleanup  Kafka cluster kafka: Kafka has its ACL: User:spiffe://cluster.local/ns/billing/sa/cleanup may Delete topic shop.orders
 #   cause: |
 #     A name was delegated to a team that only had to read it, or one prefix starts with another,
 #     as shopping.* does with shop*. Either team can then write to these topics, or delete them.
