@@ -142,7 +142,7 @@ func (r *Report) AddFlows(sources []flow.Source) {
 	for i := range sources {
 		source := &sources[i]
 		if source.Traffic != nil {
-			r.Usage = append(r.Usage, source.Usage())
+			r.Usage = append(r.Usage, source.Usage(r.Flows))
 		}
 		namespace, _, _ := strings.Cut(source.Name, "/")
 		// The Roles controller may have reported the same.
@@ -166,7 +166,7 @@ func (r *Report) reportConnections() {
 		switch {
 		case one.Answer != mesh.No:
 		case one.rule == "":
-			r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s", one.From, one.To)})
+			r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s: %s", one.From, one.To, one.Because)})
 		case !seen[key] && !r.hasFinding(one.From, one.rule):
 			seen[key] = true
 			message := fmt.Sprintf("%s cannot connect to %s: %s", one.From, one.To, one.Because)

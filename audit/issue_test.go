@@ -84,7 +84,7 @@ func TestHTMLListsIssuesFirst(t *testing.T) {
 	}
 	text := page.String()
 	before := -1
-	for _, next := range []string{"300 pods with Kafka", "3 November 2026", "mesh/app-before-proxy", "audit/not-seen", "mesh/service-port-without-protocol", "<h2>Workloads", "<h2>Namespaces"} {
+	for _, next := range []string{"300 pods with Kafka", "3 November 2026", "mesh/app-before-proxy", "audit/not-seen", "mesh/service-port-without-protocol", "Workloads</h2>", "<h2>Namespaces"} {
 		at := strings.Index(text, next)
 		if at <= before {
 			t.Errorf("%q comes at %d, after %d", next, at, before)

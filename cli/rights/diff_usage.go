@@ -84,7 +84,7 @@ func (r *diffOptions) conclude(changes []aclusage.Change, incomplete bool) error
 	case states[aclusage.InUse]:
 		return app.Exit(app.ExitFindings, errors.New("the change revokes a permission that is in use"))
 	case states[aclusage.Unknown] && r.traffic.Gap == "" && !r.assumeIdle:
-		return errors.New("a revoked permission may be in use; if its principal used no topic, --assume-idle accepts that")
+		return errors.New("a revoked permission may be in use; --assume-idle accepts an uncounted one only if its principal used no topic")
 	case states[aclusage.Unknown]:
 		return errors.New("a revoked permission may be in use")
 	case incomplete:

@@ -37,7 +37,8 @@ func (f *traffic) measured(deniedTopic string) *audit.Report {
 		source.Grants = append(source.Grants, grant)
 	}
 	seen.Add(aclusage.Request{Principal: f.connections[len(f.connections)-1].Principal, API: "Metadata", Topic: deniedTopic, Denied: true})
-	report.Flows, report.Usage = flow.Build([]flow.Source{source}, f.connections), []aclusage.Report{source.Usage()}
+	report.Flows = flow.Build([]flow.Source{source}, f.connections)
+	report.Usage = []aclusage.Report{source.Usage(report.Flows)}
 	return report
 }
 
@@ -84,6 +85,7 @@ func TestRecordsCanBeFollowedAcrossNamespaces(t *testing.T) {
 	ask[any](t, o, "document.querySelector('.consumers a').click()")
 	shows(":target", "billing/invoices reads orders in use payments finance/ledger in use analytics/reports Metadata request denied")
 	shows(".grants", "RoleBinding finance/ledger (partly in use) Read topic orders")
+	shows(".grants", "Deployment shop/mailer may need it, but cannot connect")
 	o.do(t, chromedp.Focus(".flow select"), chromedp.KeyEvent("sh"))
 	if got := ask[[]string](t, o, `[...document.querySelectorAll('.lane h4')].filter(e => e.checkVisibility()).map(e => e.innerText)`); !slices.Equal(got, []string{"orders"}) {
 		t.Errorf("the topics of shop are %q", got)

@@ -52,7 +52,7 @@ func TestCredentialsAreSentAndNeverPrinted(t *testing.T) {
 		test.Since = time.Hour
 		client, err := New(&test.Options)
 		if err == nil {
-			_, err = client.Read(t.Context(), Cluster{})
+			_, err = client.Read(t.Context(), Cluster{Namespace: "bus"})
 		}
 		if got := fmt.Sprint(err); !strings.Contains(got, test.want) || strings.Contains(got, secret) {
 			t.Errorf("case %d: got %s, want %s", i, got, test.want)

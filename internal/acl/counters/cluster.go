@@ -12,7 +12,7 @@ import (
 	"github.com/prometheus/common/model"
 )
 
-// Cluster is what is known about the wanted Kafka cluster. Any field may be empty.
+// Cluster is what is known about the wanted Kafka cluster. Without a selector, it needs Namespace.
 type Cluster struct {
 	// Name is that of the StatefulSet or operator's resource, with which the pods' names start.
 	Namespace, Name string
@@ -30,7 +30,7 @@ func (c Cluster) has(target model.Metric, selected bool) bool {
 	case selected:
 		return true
 	default:
-		return (c.Namespace == "" || namespace == c.Namespace) && (c.Name == "" || strings.HasPrefix(pod+"-", c.Name+"-"))
+		return namespace == c.Namespace && (c.Name == "" || strings.HasPrefix(pod+"-", c.Name+"-"))
 	}
 }
 
@@ -57,8 +57,11 @@ func (r *reading) choose(ctx context.Context, cluster Cluster) (gap string) {
 	case len(all) == 0:
 		return "Prometheus has no series " + strings.TrimSuffix(r.expand("$cluster"), "{}") + "; scrape the brokers with Sluice's current JMX exporter rules"
 	case len(matching) == 0:
-		return fmt.Sprintf("Prometheus has only other Kafka clusters, those of %s; scrape the brokers of %s with the labels namespace and pod",
-			examples(all), strings.Trim(cluster.Namespace+"/"+cluster.Name, "/"))
+		advice := "scrape its brokers with the labels namespace and pod"
+		if len(cluster.Pods) == 0 {
+			advice += ", or name their series with --prometheus-selector"
+		}
+		return fmt.Sprintf("%s matches none of the Kafka clusters in Prometheus, those of %s; %s", strings.Trim(cluster.Namespace+"/"+cluster.Name, "/"), examples(all), advice)
 	case len(matching) > 1:
 		return fmt.Sprintf("Prometheus has several Kafka clusters, those of %s; select one with --prometheus-selector", examples(matching))
 	}

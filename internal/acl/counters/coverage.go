@@ -137,7 +137,7 @@ func (l *timeline) expected() []int {
 
 // accounted returns the number of brokers that were scraped or restarting at each step, and the name of
 // one that certainly ran without being scraped.
-func (l *timeline) accounted() (counts []int, unscraped map[int]string) {
+func (l *timeline) accounted(expected []int) (counts []int, unscraped map[int]string) {
 	counts, unscraped = make([]int, len(l.active)), map[int]string{}
 	for _, node := range slices.Sorted(maps.Keys(l.nodes)) {
 		runs, next := l.nodes[node], 0
@@ -150,8 +150,8 @@ func (l *timeline) accounted() (counts []int, unscraped map[int]string) {
 				for i := one.last + 1; successor.started.Equal(one.started) && i < successor.first; i++ {
 					unscraped[i] = node
 				}
-				for to+1 < successor.first && l.active[to+1] < 0 {
-					to++ // expected limits how long
+				for to+1 < successor.first && l.active[to+1] < 0 && expected[to+1] >= 0 {
+					to++ // a restart that no controller witnessed
 				}
 			}
 			for next = max(next, from); next <= min(to, len(counts)-1); next++ {
@@ -164,7 +164,7 @@ func (l *timeline) accounted() (counts []int, unscraped map[int]string) {
 
 func (l *timeline) latestGap() string {
 	expected := l.expected()
-	counts, unscraped := l.accounted()
+	counts, unscraped := l.accounted(expected)
 	problem := func(i int) string {
 		switch {
 		case unscraped[i] != "":
@@ -192,6 +192,9 @@ func (l *timeline) latestGap() string {
 		first--
 	}
 	advice := "scrape every broker and controller, with client metrics enabled"
+	if last < now {
+		advice = "try again later, with a --since that starts after that"
+	}
 	if complete := l.end(now).Sub(l.end(last + 1)); complete >= minSince {
 		advice = "the metrics are complete for --since " + roundedDown(complete)
 	}

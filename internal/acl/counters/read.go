@@ -3,6 +3,7 @@ package counters
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/url"
@@ -29,6 +30,9 @@ type reading struct {
 
 // Read returns the traffic of a Kafka cluster. Missing series are no error, but a Traffic.Gap.
 func (c *Client) Read(ctx context.Context, cluster Cluster) (*aclusage.Traffic, error) {
+	if cluster.Namespace == "" && c.selector == "" { // even the only cluster in Prometheus may be another
+		return nil, errors.New(`the input does not show where the brokers run; pass --cluster NAMESPACE/NAME, or --prometheus-selector 'namespace="NAMESPACE"'`)
+	}
 	// This machine's clock may differ from the one that dates the samples.
 	now, err := ask[*model.Scalar](ctx, c, func(ctx context.Context) (model.Value, v1.Warnings, error) {
 		return c.api.Query(ctx, "time()", time.Time{})

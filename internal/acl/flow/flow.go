@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
@@ -160,9 +161,24 @@ func build(rights *rights, connections []Connection) Cluster {
 	return cluster
 }
 
-// Usage says which grants are in use. It needs Traffic.
-func (s *Source) Usage() aclusage.Report {
+// Usage says which grants are in use. It needs Traffic, and the result of Build.
+func (s *Source) Usage(clusters []Cluster) aclusage.Report {
+	broken := map[string]verdict.Object{}
+	for _, cluster := range clusters {
+		for _, client := range cluster.Clients {
+			if cluster.Name == s.Name && client.Connects == mesh.No {
+				broken[client.Principal] = client.Workload
+			}
+		}
+	}
 	report := s.Traffic.Review(s.Name, s.Grants, access.New(s.ACLs, s.Config))
 	report.Unknown = cmp.Or(report.Unknown, s.Unknown)
+	for _, binding := range report.Bindings {
+		for i, one := range binding.Permissions {
+			if workload, ok := broken[one.Principal]; ok && one.State == aclusage.Unused {
+				binding.Permissions[i].Reason = strings.TrimPrefix(one.Reason+"; "+workload.String()+" may need it, but cannot connect", "; ")
+			}
+		}
+	}
 	return report
 }

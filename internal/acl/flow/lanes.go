@@ -78,7 +78,9 @@ func (g *Graph) addLanes(cluster *Cluster, prefix string) {
 		slices.Sort(namespaces)
 		lane.Namespaces = strings.Join(slices.Compact(namespaces), " ")
 	}
-	slices.SortFunc(lanes.Topics, func(a, b Lane) int { return cmp.Compare(a.Label, b.Label) })
+	slices.SortFunc(lanes.Topics, func(a, b Lane) int { // prefixes last
+		return cmp.Or(cmp.Compare(strings.Count(a.Label, "*"), strings.Count(b.Label, "*")), cmp.Compare(a.Label, b.Label))
+	})
 	for i := range cluster.Clients {
 		if client := &cluster.Clients[i]; client.Connects == mesh.No && !drawn[client.Workload.String()] {
 			lanes.Stranded = append(lanes.Stranded, endOf(&Arrow{client: client}))
@@ -131,7 +133,10 @@ func endOf(arrow *Arrow) End {
 	}
 	switch client.Connects {
 	case mesh.No:
-		if end.State, end.Label, end.Because = blocked, "cannot connect", client.Because; arrow.State == aclusage.InUse {
+		if end.Because = client.Because; arrow.State != denied {
+			end.State, end.Label = blocked, "cannot connect"
+		}
+		if arrow.State == aclusage.InUse {
 			end.Note = "its principal used the topic in this period"
 		}
 	case mesh.Unknown:

@@ -31,6 +31,9 @@ func (sel *Selection) Locate(all *Set) (namespace, name string) {
 		}
 		name = names[0]
 	}
-	target, _ := sel.quiet().roleTarget(all) // loading has reported an error that matters
+	target, _ := sel.quiet().roleTarget(all)           // loading has reported an error that matters
+	if name == "" && target.Name != target.Namespace { // the controller's default name for any cluster
+		name = target.Name
+	}
 	return target.Namespace, name
 }

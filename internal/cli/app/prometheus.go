@@ -36,7 +36,7 @@ func (p *PrometheusFlags) Add(command *cobra.Command) {
 	p.flags.StringVar(&p.options.Selector, "prometheus-selector", "", "label `MATCHERS` for the Kafka nodes' series, such as cluster=\"east\"")
 	p.flags.StringVar(&p.tokenFile, "prometheus-token-file", "", "`FILE` with a bearer token (default: the value of $"+bearerVariable+")")
 	p.flags.StringVar(&p.caFile, "prometheus-ca-file", "", "`FILE` with the CA certificates of Prometheus")
-	p.flags.StringArrayVar(&p.options.Headers, "prometheus-header", nil, "HTTP `HEADER`, such as 'X-Scope-OrgID: shop' (repeatable)")
+	p.flags.StringArrayVar(&p.options.Headers, "prometheus-header", nil, "HTTP `HEADER` to send to Prometheus with every query, such as 'X-Scope-OrgID: shop' (repeatable)")
 	_ = command.MarkFlagFilename("prometheus-token-file")
 	_ = command.MarkFlagFilename("prometheus-ca-file")
 }
