@@ -35,6 +35,7 @@ pre_commit := $(tools)/pre-commit-$(pre_commit_version)
 kubeconform := $(tools)/kubeconform-$(kubeconform_version)
 conftest := $(tools)/conftest
 promtool := $(tools)/promtool
+prometheus := $(tools)/prometheus
 schemas := $(tools)/kubernetes_validate-$(schemas_version)-py3-none-any.whl
 
 .DEFAULT_GOAL := help
@@ -126,7 +127,7 @@ test-browser: ## Test the audit page in Chromium, and save screenshots in bin/sc
 .PHONY: screenshot
 screenshot: test-browser ## Update the audit screenshot in the docs
 	cp bin/screenshots/first-screen.png docs/images/audit.png
-	cp bin/screenshots/flow-3.png docs/images/flow.png
+	cp bin/screenshots/topics-5.png docs/images/flow.png
 
 .PHONY: test-servers
 test-servers: principal test-assets ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi
@@ -146,6 +147,12 @@ test-partition-acls: principal ## Test partition ACLs with random grants and req
 .PHONY: test-revocation
 test-revocation: test-assets ## Test the Roles controller with random Roles against Kafka 3.9, in both modes, and 4.3; SEED=N selects others
 	$(servers_test) -v -run TestEveryRevocation . -args -revocation-steps 60 -seed $(or $(SEED),1)
+
+PROMETHEUS ?= $(prometheus)
+
+.PHONY: test-usage
+test-usage: principal $(PROMETHEUS) ## Test acl diff --prometheus with Kafka 3.9 and 4.3, the JMX exporter and Prometheus; PROMETHEUS=FILE skips its build
+	$(servers_test) -v -run TestUsage . -args -prometheus $(abspath $(PROMETHEUS))
 
 # The packages that start goroutines, or that share state between them.
 concurrent = $(sort $(dir $(shell git grep -lE '^\s+go [a-z]|\.Go.func|sync\.(Map|Mutex|Pool|RWMutex)|atomic\.[A-Z]' -- '*.go' ':!*_test.go' ':!test' $(nested:%=':!%'))))
@@ -241,6 +248,10 @@ $(promtool): package := github.com/prometheus/prometheus/cmd/promtool
 $(helm) $(helm4) $(kustomize) $(conftest) $(promtool): test/tools/go.mod test/tools/go.sum
 	@mkdir -p $(tools)
 	$(asset_build) -C test/tools -ldflags '-s -w' -tags remove_all_sd -o $@ $(package)
+
+$(prometheus): test/tools/prometheus/go.mod test/tools/prometheus/go.sum
+	@mkdir -p $(tools)
+	$(asset_build) -C test/tools/prometheus -ldflags '-s -w' -tags remove_all_sd -o $@ github.com/prometheus/prometheus/cmd/prometheus
 
 # Installs into a temporary directory, so that make does not take a partial install for a complete
 # one.
