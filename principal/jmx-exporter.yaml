@@ -37,6 +37,10 @@ rules:
     name: sluice_client_left_out_total
     type: COUNTER
     help: Client operations counted as other because sluice.clients.series was reached.
+  - pattern: dev.sluice.kafka<type=audit-dropped><>Count
+    name: sluice_audit_dropped_total
+    type: COUNTER
+    help: Audit events that were not written.
   - pattern: dev.sluice.kafka<type=limits-mistakes><>Count
     name: sluice_limits_mistakes
     type: GAUGE

@@ -26,11 +26,22 @@ final class ClientCounts {
     private final LongAdder leftOut = new LongAdder();
     private volatile int series;
     private volatile boolean full;
+    private boolean counting;
 
     ClientCounts(MBeanServer server, int most) {
         this.server = server;
         this.most = most;
-        Jmx.register(server, "type=left-out", leftOut::sum);
+        setCounting(true);
+    }
+
+    /** sluice acl diff takes this metric as proof that a node counts. Frozen counters must not pass for idle clients. */
+    synchronized void setCounting(boolean now) {
+        if (now && !counting) {
+            Jmx.register(server, "type=left-out", leftOut::sum);
+        } else if (!now && counting) {
+            Jmx.unregister(server, "type=left-out");
+        }
+        counting = now;
     }
 
     /**

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Jmx {
     private static final Logger log = LoggerFactory.getLogger(Jmx.class);
+    private static final String DOMAIN = "dev.sluice.kafka:";
 
     private Jmx() {}
 
@@ -25,7 +26,7 @@ final class Jmx {
      * type=mesh-identity,outcome=accepted}
      */
     static void register(MBeanServer server, String properties, LongSupplier number) {
-        String name = "dev.sluice.kafka:" + properties;
+        String name = DOMAIN + properties;
         CountMBean bean = number::getAsLong;
         try {
             server.registerMBean(new StandardMBean(bean, CountMBean.class), new ObjectName(name));
@@ -33,6 +34,14 @@ final class Jmx {
             log.warn("{} is already registered: the plugin was loaded twice, and only the first copy's metrics are exposed", name);
         } catch (JMException e) {
             log.warn("Cannot register {}", name, e);
+        }
+    }
+
+    static void unregister(MBeanServer server, String properties) {
+        try {
+            server.unregisterMBean(new ObjectName(DOMAIN + properties));
+        } catch (JMException e) {
+            // Its registration failed, which was logged.
         }
     }
 }

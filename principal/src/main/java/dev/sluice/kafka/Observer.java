@@ -40,6 +40,7 @@ final class Observer {
         if (ofThisJvm == null) {
             ofThisJvm = new ClientCounts(ManagementFactory.getPlatformMBeanServer(), series);
         }
+        ofThisJvm.setCounting(true);
         return ofThisJvm;
     }
 
@@ -52,6 +53,7 @@ final class Observer {
             counting.count(clients, into);
         } catch (Throwable e) { // includes Errors, such as a missing class
             counts = null;
+            into.setCounting(false);
             log.error("Clients are not counted any more because counting failed; Kafka is otherwise unaffected", e);
         }
     }

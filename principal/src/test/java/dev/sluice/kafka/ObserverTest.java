@@ -1,6 +1,8 @@
 package dev.sluice.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,8 +29,9 @@ class ObserverTest {
     }
 
     @Test
-    void aFailureEndsTheCountingAndNothingElse() {
+    void aFailureEndsTheCountingAndNothingElse() throws Exception {
         observer.configure(Map.of(), "4.3.1");
+        assertTrue(Exporter.text().contains("sluice_client_left_out_total"));
         for (int i = 0; i < 3; i++) {
             observer.observe((clients, counts) -> {
                 counted.incrementAndGet();
@@ -36,5 +39,6 @@ class ObserverTest {
             });
         }
         assertEquals(1, counted.get());
+        assertFalse(Exporter.text().contains("sluice_client_left_out_total"));
     }
 }
