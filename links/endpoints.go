@@ -88,7 +88,9 @@ func (c *Connection) noPods(ctx context.Context, to *destination, name string) o
 		c.noteProtocol(to.Port)
 		failure.fix = fmt.Sprintf("make the selector of Service %s match the pods of %s", to.Service.Name, c.Server.displayName())
 	}
-	switch {
+	switch hidden := c.world.state.gapsIn(ctx, surroundings.Kind{Name: "Pod"}, to.Service.Namespace); {
+	case c.world.Live && len(hidden) > 0:
+		return unknown(hidden[0].Message, service, selector)
 	case c.world.Live && (!c.hasOtherClusters(ctx) || c.isClusterLocal(ctx, to)):
 		return failure
 	case c.world.Live:
