@@ -9,7 +9,8 @@
 //
 // inventory combines those of one Kafka cluster, for can-i and the other commands.
 // aclsync plans and applies the changes, both for sluice acl apply and for the controller in rbacsync,
-// which publishes its state through rbacstatus. flow lays out who writes and reads each topic.
+// which publishes its state through rbacstatus, and that of each namespace through teamstatus.
+// flow lays out who writes and reads each topic.
 //
 // counters reads the brokers' request counters from Prometheus, and aclusage decides from them whether a
 // permission is in use.

@@ -44,7 +44,7 @@ rules:
     resources: [configmaps]
     resourceNames: [istio]
     verbs: [get]
-  # These keep the status for sluice acl status in each team's namespace: create and patch write it, list finds changed copies, and delete removes unused ones.
+  # These keep the status for sluice acl status in each team's namespace: create and patch write it, list finds changed copies, and delete replaces one that was made immutable.
   - apiGroups: [""]
     resources: [configmaps]
     resourceNames: [sluice-acl-status]

@@ -38,13 +38,13 @@ type reconciler struct {
 	options *Options
 	cluster Cluster
 	// reader is not cached.
-	reader      client.Reader
-	mapper      meta.RESTMapper
-	metrics     *Metrics
-	log         *slog.Logger
-	events      *eventWriter
-	publish     func(rbacstatus.Cluster)
-	publishTeam func(cluster string, byNamespace map[string]*teamstatus.Cluster)
+	reader  client.Reader
+	mapper  meta.RESTMapper
+	metrics *Metrics
+	log     *slog.Logger
+	events  *eventWriter
+	publish func(rbacstatus.Cluster)
+	teams   statusWriter
 	// audit is nil unless the audit log is on.
 	audit *auditLog
 	// clusterIDs maps the ID of each Kafka cluster to the name under which it is reconciled.

@@ -25,6 +25,12 @@ const (
 	maxRequested = 100
 )
 
+// statusWriter is the part of teamstatus.Writer that a round uses.
+type statusWriter interface {
+	Record(cluster string, byNamespace map[string]*teamstatus.Cluster)
+	Namespaces() []string
+}
+
 // teams holds the status of each namespace.
 type teams struct {
 	entries map[string]*teamstatus.Cluster
@@ -44,6 +50,9 @@ func (r *reconciler) publishTeams(s *state, e *effects) {
 		Name: r.cluster.Name, Namespace: r.cluster.Namespace, Checked: r.listed.UTC().Truncate(time.Second),
 		Principal: s.principal, Addresses: r.bootstrap, MeshIdentity: s.meshIdentity && s.unnamed == nil,
 	}}
+	for _, namespace := range r.teams.Namespaces() {
+		t.of(namespace)
+	}
 	t.addNamespaces(s.bindings, r.options.Clusters)
 	requested := map[[2]string]int{}
 	for _, outcome := range s.Outcomes {
@@ -73,7 +82,7 @@ func (r *reconciler) publishTeams(s *state, e *effects) {
 		t.addACLs(e.actual(), r.ledger.origins)
 	}
 	r.announce(t)
-	r.publishTeam(r.cluster.Name, t.entries)
+	r.teams.Record(r.cluster.Name, t.entries)
 }
 
 // addNamespaces adds those that have or get Kafka access on any cluster.

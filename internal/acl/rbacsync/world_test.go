@@ -71,11 +71,14 @@ func newWorld(t *testing.T, config string) *world {
 		options: options, cluster: parsed.Clusters[0], reader: w, mapper: mapper, metrics: NewMetrics(), log: options.Logger,
 		events: newEventWriter(nil, options), clusterIDs: &sync.Map{}, bootstrap: []string{"main-kafka-bootstrap.bus:9092"},
 		removals: removals{}, publish: func(status rbacstatus.Cluster) { w.status = status },
-		publishTeam: func(_ string, entries map[string]*teamstatus.Cluster) { w.teams = entries },
+		teams: w,
 	}
 	t.Cleanup(w.r.events.queue.ShutDown)
 	return w
 }
+
+func (w *world) Record(_ string, entries map[string]*teamstatus.Cluster) { w.teams = entries }
+func (w *world) Namespaces() []string                                    { return slices.Collect(maps.Keys(w.teams)) }
 
 func (w *world) Get(_ context.Context, key client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
 	return apierrors.NewNotFound(schema.GroupResource{}, key.Name)

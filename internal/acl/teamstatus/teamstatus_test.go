@@ -67,8 +67,4 @@ func TestAStatusIsWrittenWhenItChangesOrAges(t *testing.T) {
 	if got := w.compose("shop", w.results); len(encode(got)) > maxSize || !got.Clusters[0].Truncated || got.Clusters[0].ACLs != nil {
 		t.Errorf("a large status takes %d bytes", len(encode(got)))
 	}
-	w.Record("a", nil)
-	if w.Record("b", nil); w.compose("shop", w.results) != nil {
-		t.Error("a namespace without access keeps its status")
-	}
 }

@@ -43,6 +43,8 @@ type Writer struct {
 	mutex sync.Mutex
 	// results holds the entries by Kafka cluster and namespace.
 	results map[string]map[string]*Cluster
+	// existing holds the namespaces that have the ConfigMap.
+	existing map[string]bool
 
 	// stored holds what each namespace has, or was last sent. It is nil until they are listed.
 	stored map[string]*Status
@@ -66,23 +68,31 @@ func (w *Writer) Record(cluster string, entries map[string]*Cluster) {
 	}
 }
 
+// Namespaces returns those that have a status. They keep it when their last grant is revoked, because
+// no status at all would mean that the result is unknown.
+func (w *Writer) Namespaces() []string {
+	w.mutex.Lock()
+	defer w.mutex.Unlock()
+	return slices.Collect(maps.Keys(w.existing))
+}
+
 // Start writes until the context is canceled.
 func (w *Writer) Start(ctx context.Context) error {
 	repair := time.Tick(repairInterval)
 	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-repair:
-			w.stored = nil
-		case <-w.changed:
-		}
 		if err := w.flush(ctx); err != nil && ctx.Err() == nil {
 			w.log.Warn("cannot publish the status for sluice acl status", "error", err)
 		}
 		select {
 		case <-ctx.Done():
 		case <-time.After(minGap):
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-repair:
+			w.stored = nil
+		case <-w.changed:
 		}
 	}
 }
@@ -107,8 +117,13 @@ func (w *Writer) flush(ctx context.Context) error {
 			continue
 		}
 		w.stored[namespace] = wanted
+		switch err := w.write(ctx, namespace, wanted); {
+		case err == nil:
+			w.mutex.Lock()
+			w.existing[namespace] = true
+			w.mutex.Unlock()
 		// A binding may name a namespace that does not exist, or is being deleted.
-		if err := w.write(ctx, namespace, wanted); client.IgnoreNotFound(err) != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) && ctx.Err() == nil {
+		case !apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) && ctx.Err() == nil:
 			w.log.Warn("cannot publish the status for sluice acl status", "namespace", namespace, "error", err)
 		}
 	}
@@ -127,20 +142,23 @@ func (w *Writer) list(ctx context.Context) error {
 	if w.owners = nil; len(roles.Items) > 0 {
 		w.owners = []metav1.OwnerReference{{APIVersion: rbacv1.SchemeGroupVersion.String(), Kind: "ClusterRole", Name: w.name, UID: roles.Items[0].UID}}
 	}
-	stored := map[string]*Status{}
+	stored, existing := map[string]*Status{}, map[string]bool{}
 	err := kube.Each(ctx, w.reader, &corev1.ConfigMapList{}, pageSize, func(object *corev1.ConfigMap) error {
+		existing[object.Namespace] = true
 		if stored[object.Namespace], _ = Parse(object.Namespace, object.Data[Key]); stored[object.Namespace] == nil {
 			stored[object.Namespace] = &Status{}
 		}
 		return nil
 	}, client.MatchingFields{metav1.ObjectNameField: ConfigMap})
 	if err == nil {
-		w.stored = stored
+		w.mutex.Lock()
+		w.stored, w.existing = stored, existing
+		w.mutex.Unlock()
 	}
 	return err
 }
 
-// compose returns the status that a namespace should have, or nil. A Kafka cluster keeps its stored entry
+// compose returns the status that a namespace should have. A Kafka cluster keeps its stored entry
 // until this leader's first round.
 func (w *Writer) compose(namespace string, results map[string]map[string]*Cluster) *Status {
 	status := &Status{Clusters: slices.Clone(w.clusters)}
@@ -152,9 +170,6 @@ func (w *Writer) compose(namespace string, results map[string]map[string]*Cluste
 			*c = *last
 		}
 		c.shrink(maxSize / len(w.clusters))
-	}
-	if !slices.ContainsFunc(status.Clusters, func(c Cluster) bool { return !c.Checked.IsZero() }) {
-		return nil
 	}
 	return status
 }
@@ -184,17 +199,14 @@ func encode(value any) string {
 
 // differs ignores a time that is only a little later, so that an idle round writes nothing.
 func differs(stored, wanted *Status) bool {
-	if stored == nil || wanted == nil {
-		return stored != wanted
-	}
-	return !slices.EqualFunc(stored.Clusters, wanted.Clusters, func(was, is Cluster) bool {
+	return stored == nil || !slices.EqualFunc(stored.Clusters, wanted.Clusters, func(was, is Cluster) bool {
 		age := is.Checked.Sub(was.Checked)
 		was.Checked = is.Checked
 		return age.Abs() < refresh && encode(was) == encode(is)
 	})
 }
 
-// write stores a status, or deletes the ConfigMap for nil. It uses server-side apply, because RBAC can
+// write stores a status. It uses server-side apply, because RBAC can
 // limit that to one name, unlike a plain create. The object has no labels by which Argo CD, Flux or Helm
 // would take it for their own.
 func (w *Writer) write(ctx context.Context, namespace string, status *Status) error {
@@ -203,11 +215,8 @@ func (w *Writer) write(ctx context.Context, namespace string, status *Status) er
 	object := &corev1.ConfigMap{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: ConfigMap, OwnerReferences: w.owners},
+		Data:       map[string]string{Key: encode(status)},
 	}
-	if status == nil {
-		return w.client.Delete(ctx, object)
-	}
-	object.Data = map[string]string{Key: encode(status)}
 	patch := client.RawPatch(types.ApplyPatchType, []byte(encode(object)))
 	apply := func() error {
 		return w.client.Patch(ctx, object, patch, client.FieldOwner("sluice-rbac-sync"), client.ForceOwnership)
