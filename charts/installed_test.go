@@ -62,6 +62,7 @@ var samples = map[string]string{
 	"rbacSync.clusters":                           "{rbacSync: {enabled: true, clusters: [{namespace: a, bootstrap: 'a:1', secret: s}, {namespace: b, name: c, bootstrap: 'b:1'}]}}",
 	"rbacSync.shadow":                             withController(", shadow: true"),
 	"rbacSync.adopt":                              withController(", adopt: true"),
+	"rbacSync.auditLog":                           withController(", auditLog: true"),
 	"rbacSync.allowClosing":                       withController(", allowClosing: true"),
 	"rbacSync.allowOpening":                       withController(", allowOpening: true"),
 	"rbacSync.owner":                              withController(", owner: blue"),
