@@ -30,7 +30,7 @@ func noteLimits(ctx context.Context, inv *inventory.Inventory, connection *clust
 	partial := false
 	for _, kind := range slices.Concat([]surroundings.Kind{{Name: "Pod"}, kafkaroles.RoleKind, kafkaroles.BindingKind}, objects.Granters) {
 		name, _, _ := strings.Cut(kind.Resource(), ".")
-		if !slices.Contains(limits.Forbidden(), kind.Resource()) || slices.Contains(missing, name) {
+		if !slices.Contains(limits.Forbidden(), kind.Resource()) {
 			continue
 		}
 		missing = append(missing, name)
@@ -43,8 +43,11 @@ func noteLimits(ctx context.Context, inv *inventory.Inventory, connection *clust
 	if len(missing) == 0 {
 		return nil
 	}
-	if slices.Contains(missing, "roles") && !slices.Contains(missing, "rolebindings") { // loadRoles has not tried them
-		missing = append(missing, "rolebindings")
+	// These are only read once the others are found.
+	for first, next := range map[string]string{"roles": "rolebindings", "pods": "services"} {
+		if slices.Contains(missing, first) {
+			missing = append(missing, next)
+		}
 	}
 	reader, err := connect(ctx, connection.Cluster)
 	if err != nil {
@@ -58,7 +61,7 @@ func noteLimits(ctx context.Context, inv *inventory.Inventory, connection *clust
 		return err
 	}
 	if partial || len(status.Clusters) > 0 {
-		inv.Limit(&inventory.Limits{Namespace: namespace, Status: status, Missing: "ask for permission to list " + strings.Join(missing, ", ") + " in all namespaces"})
+		inv.Limit(&inventory.Limits{Namespace: namespace, Status: status, Missing: "ask for permission to list " + strings.Join(sortedSet(missing), ", ") + " in all namespaces"})
 	}
 	return nil
 }

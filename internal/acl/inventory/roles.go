@@ -64,7 +64,7 @@ func (sel *Selection) addDeclared(all *Set) error {
 				harmless = append(harmless, problem)
 			case problem.Reason == kafkaroles.NotDelegated && slices.Contains(source.KafkaNamespaces, problem.In.Namespace):
 				// It is for the Kafka cluster of that namespace.
-			case problem.Reason == kafkaroles.ImpossibleName, problem.Reason == kafkaroles.NotDelegated && sel.mayBeOtherCluster(source, target):
+			case problem.IsRequest(), problem.Reason == kafkaroles.ImpossibleName, problem.Reason == kafkaroles.NotDelegated && sel.mayBeOtherCluster(source, target):
 				sel.caution(all, problem)
 			// The controller reports a faulty Role and applies the others.
 			case problem.Reason == kafkaroles.NotDelegated, source.Live && !result.DeniesUnknown:
