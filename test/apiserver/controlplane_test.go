@@ -140,7 +140,7 @@ func assetsDirectory() (string, error) {
 	return directory, nil
 }
 
-// startControllers runs the workload and service account controllers.
+// startControllers runs the workload, service account and ClusterRole controllers.
 func (p *controlPlane) startControllers(assets string) error {
 	user, err := p.environment.AddUser(envtest.User{Name: "system:kube-controller-manager", Groups: []string{"system:masters"}}, p.config)
 	if err != nil {
@@ -163,7 +163,7 @@ func (p *controlPlane) startControllers(assets string) error {
 		"--kubeconfig="+file,
 		"--leader-elect=false",
 		"--secure-port=0",
-		"--controllers=cronjob-controller,daemonset-controller,deployment-controller,job-controller,namespace-controller,"+
+		"--controllers=clusterrole-aggregation-controller,cronjob-controller,daemonset-controller,deployment-controller,job-controller,namespace-controller,"+
 			"persistentvolumeclaim-protection-controller,replicaset-controller,replicationcontroller-controller,"+
 			"root-ca-certificate-publisher-controller,serviceaccount-controller,statefulset-controller",
 	)

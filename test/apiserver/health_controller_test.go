@@ -26,21 +26,7 @@ func TestVerifyReportsTheRoundsOfTheRealController(t *testing.T) {
 	if err := plane.client.Get(t.Context(), client.ObjectKey{Namespace: w.namespace, Name: w.controller}, &config); err != nil {
 		t.Fatal(err)
 	}
-	file := filepath.Join(t.TempDir(), "config.yaml")
-	if err := os.WriteFile(file, []byte(config.Data["config.yaml"]), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	program, err := os.Executable()
-	if err != nil {
-		t.Fatal(err)
-	}
-	process := exec.CommandContext(t.Context(), program, "rbac-sync", "--config", file, "--namespace", w.namespace, "--name", w.controller, "--metrics=", "--health=",
-		"--kubeconfig", newServed(t, "system:serviceaccount:"+w.namespace+":"+w.controller).config)
-	process.Env = append(os.Environ(), asSluice+"=1")
-	if err := process.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = process.Wait() }) // it is killed when the test ends
+	w.runController(t, config.Data["config.yaml"])
 
 	asked(t, "verify --wait 2m --mutating-configuration "+w.configuration, namespace, w.admin, "waiting for Kafka cluster ledger", 0)
 
@@ -56,4 +42,27 @@ func TestVerifyReportsTheRoundsOfTheRealController(t *testing.T) {
 		return nil
 	})
 	w.both(t, namespace, "has never applied the Roles to Kafka cluster events: no Service in namespace "+w.kafka, 1)
+}
+
+// runController starts the Roles controller with the chart's permissions, and returns its audit log.
+func (w *watched) runController(t *testing.T, config string) *logBuffer {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "config.yaml")
+	if err := os.WriteFile(file, []byte(config), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	program, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	process := exec.CommandContext(t.Context(), program, "rbac-sync", "--config", file, "--namespace", w.namespace, "--name", w.controller, "--metrics=", "--health=",
+		"--service-account", w.controller, "--kubeconfig", newServed(t, "system:serviceaccount:"+w.namespace+":"+w.controller).config)
+	log := &logBuffer{}
+	process.Stdout, process.Stderr = log, t.Output()
+	process.Env = append(os.Environ(), asSluice+"=1")
+	if err := process.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = process.Wait() }) // it is killed when the test ends
+	return log
 }

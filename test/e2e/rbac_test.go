@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: internal/acl/rbacsync internal/acl/aclsync internal/acl/kafkaroles examples/roles
+// Proves: internal/acl/rbacsync internal/acl/aclsync internal/acl/kafkaroles internal/acl/teamstatus examples/roles
 
 import (
 	"context"
@@ -30,6 +30,7 @@ var roleSteps = []struct {
 }{
 	{"Bind and unbind a Role", (*rolesExample).grantAndRevoke},
 	{"A team grants names", (*rolesExample).delegate},
+	{"Two teams request, approve and revoke", (*rolesExample).requestAndApprove},
 	{"Replace a Role, its binding and its delegation", (*rolesExample).replaceObjects},
 	{"Cut off an account", (*rolesExample).cutOff},
 	{"Check a Role in CI and at admission", (*rolesExample).sameVerdict},

@@ -1,0 +1,248 @@
+package apiserver
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"regexp"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/cli"
+	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kafka/kafkatest"
+)
+
+// member is a user who has one of Kubernetes' default roles in one namespace, and nothing else.
+type member struct {
+	t                 *testing.T
+	namespace, config string
+}
+
+func newMember(t *testing.T, namespace, role string) member {
+	t.Helper()
+	user := namespace + "-" + role
+	createForTest(t, &rbacv1.RoleBinding{
+		ObjectMeta: named(namespace, role), RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{{Kind: "User", Name: user}},
+	})
+	return member{t, namespace, newServed(t, user).config}
+}
+
+// sees repeats a command until it has an exit code and prints each text. It returns the standard output.
+func (m member) sees(command string, code int, texts ...string) string {
+	m.t.Helper()
+	var out, warnings strings.Builder
+	eventually(m.t, command, func(ctx context.Context) error {
+		out.Reset()
+		warnings.Reset()
+		got := cli.Run(ctx, append(strings.Fields(command), "-n", m.namespace, "--kubeconfig", m.config), strings.NewReader(""), &out, &warnings)
+		for _, text := range texts {
+			if got != code || !strings.Contains(warnings.String()+out.String(), text) {
+				return fmt.Errorf("exit code %d, not %d, or not %q:\n%s%s", got, code, text, &warnings, &out)
+			}
+		}
+		return nil
+	})
+	m.t.Logf("$ sluice %s\n%s%s", command, &warnings, &out)
+	return out.String()
+}
+
+// bindTopics creates a Role and a binding. cluster is the value of the binding's label, and may be empty.
+func bindTopics(t *testing.T, namespace, name, cluster, topic, verb string, subject rbacv1.Subject) *rbacv1.Role {
+	t.Helper()
+	role := &rbacv1.Role{ObjectMeta: named(namespace, name), Rules: []rbacv1.PolicyRule{{
+		APIGroups: []string{access.RoleGroup}, Resources: []string{"topics"}, ResourceNames: []string{topic}, Verbs: strings.Fields(verb),
+	}}}
+	binding := &rbacv1.RoleBinding{ObjectMeta: named(namespace, name), RoleRef: rbacv1.RoleRef{Kind: "Role", Name: name}, Subjects: []rbacv1.Subject{subject}}
+	binding.Labels = map[string]string{"kafka.sluice.dev/cluster": cluster}
+	createForTest(t, role)
+	createForTest(t, binding)
+	return role
+}
+
+func teamOf(namespace string) rbacv1.Subject {
+	return rbacv1.Subject{Kind: "Group", Name: "system:serviceaccounts:" + namespace}
+}
+
+func accountIn(namespace, name string) rbacv1.Subject {
+	return rbacv1.Subject{Kind: "ServiceAccount", Namespace: namespace, Name: name}
+}
+
+func runClient(t *testing.T, namespace, name, address string, meshed bool) {
+	t.Helper()
+	pod := webPod(namespace, name)
+	pod.Spec.ServiceAccountName, pod.Spec.Containers[0].Env = name, []corev1.EnvVar{{Name: "KAFKA_BOOTSTRAP_SERVERS", Value: address}}
+	if meshed {
+		pod = withSidecar(pod)
+	}
+	createForTest(t, &corev1.ServiceAccount{ObjectMeta: named(namespace, name)})
+	createForTest(t, pod)
+	markRunning(t, namespace)
+}
+
+// The controller has the chart's permissions, and manages two stand-ins for Kafka. test/e2e has real ones.
+func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
+	w := installWatched(t)
+	self := "system:serviceaccount:" + w.namespace + ":" + w.controller
+	addresses, clusters, ports := map[string]string{}, "", ""
+	for _, name := range []string{"events", "ledger"} {
+		local := kafkatest.Start(t, kafkatest.StoreACLs(name))
+		_, port, _ := net.SplitHostPort(local)
+		// The controller only needs its first address.
+		addresses[name], ports = name+"."+w.kafka+":"+port, ports+port+","
+		clusters += fmt.Sprintf("{namespace: %s, name: %s, bootstrap: '%s,%s'},", w.kafka, name, local, addresses[name])
+		admin, err := kafka.Connect(kafka.Options{Bootstrap: []string{local}})
+		if err == nil {
+			t.Cleanup(admin.Close)
+			err = admin.CreateACLs(t.Context(), []access.Binding{{
+				Pattern: access.Pattern{Resource: access.Cluster, Name: access.ClusterName}, Principal: "User:spiffe://td/ns/" + w.namespace + "/sa/" + w.controller, Host: "*", Operation: access.Alter,
+			}})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	log := w.runController(t, "{trustDomain: td, removalDelay: 1s, auditLog: true, allowClosing: true, identityPorts: ["+ports+"], clusters: ["+clusters+"]}")
+
+	shop, billing := newNamespace(t, inMesh, nil), newNamespace(t, inMesh, nil)
+	owner, requester, viewer := newMember(t, shop, "admin"), newMember(t, billing, "admin"), newMember(t, billing, "view")
+	invoices := "User:spiffe://td/ns/" + billing + "/sa/invoices"
+	runClient(t, billing, "invoices", addresses["events"], true)
+	runClient(t, billing, "books", addresses["ledger"], true)
+	runClient(t, billing, "legacy", "other."+w.kafka+":9092", true)
+	runClient(t, billing, "plain", addresses["events"], false)
+
+	// Without a status, nothing is known.
+	requester.sees("acl status", 2, "reported nothing")
+	viewer.sees("principal pod/invoices", 1, "unknown", "pods, rolebindings, roles")
+	requester.sees("can-i read topic a --principal "+invoices, 2, "unknown", "pods, rolebindings, roles")
+
+	bindTopics(t, w.kafka, "shop", "events", "shop.*", "grant-read grant-write", teamOf(shop))
+	bindTopics(t, shop, "private", "", "shop.salaries", "write", accountIn(shop, "payroll"))
+	bindTopics(t, w.kafka, "backup", "events", "*", "read", accountIn("vault", "backup"))
+	request := bindTopics(t, billing, "orders", "", "shop.orders", "read", accountIn(billing, "invoices"))
+	requester.sees("acl status --wait --timeout 1s", 1, "requested", "belongs to namespace "+shop, request.ResourceVersion)
+	viewer.sees("acl status --wait", 2, "permission to list roles and rolebindings")
+	viewer.sees("can-i read topic shop.orders --as pod/invoices", 1, "no: "+invoices, "--role-namespace "+billing)
+	eventually(t, "the owner's Event", func(ctx context.Context) error {
+		var events eventsv1.EventList
+		if err := plane.client.List(ctx, &events, client.InNamespace(shop), client.MatchingFields{"reason": "AccessRequested"}); err != nil || len(events.Items) == 1 {
+			return err
+		}
+		return fmt.Errorf("there are %d", len(events.Items))
+	})
+
+	// A request that has grown since its review is not approved.
+	approval := regexp.MustCompile(`acl grant --request \S+`)
+	reviewed := approval.FindString(owner.sees("acl status", 0, "Read on topic shop.orders for service account "+billing+"/invoices"))
+	request.Rules[0].ResourceNames = []string{"shop.orders", "shop.refunds"}
+	if err := plane.client.Update(t.Context(), request); err != nil {
+		t.Fatal(err)
+	}
+	current := approval.FindString(owner.sees("acl status", 0, "shop.refunds"))
+	owner.sees(reviewed, 2, "no open request")
+	owner.sees(current+" --as sa/other", 2, "takes no --as")
+	manifest := owner.sees(current, 0, "kafka.sluice.dev/cluster: events")
+	applyText(t, manifest)
+	asked(t, "acl status --wait --timeout 1m", billing, requester.config, "applied", 0)
+
+	for _, m := range []member{requester, viewer} {
+		m.sees("can-i read topic shop.orders --as pod/invoices", 0, "yes: "+invoices)
+		m.sees("can-i write topic shop.orders --as pod/invoices", 1, "no: "+invoices)
+		m.sees("can-i read topic shop.orders --as sa/invoices --cluster ledger", 1, "no: "+invoices)
+		m.sees("can-i read topic shop.orders --as sa/invoices", 2, "--cluster")
+		m.sees("can-i read topic shop.orders --as pod/legacy --cluster events", 2, "not visible")
+		m.sees("can-i read topic shop.orders --as vault/backup --cluster events", 2, "unknown", "pods, rolebindings, roles")
+		m.sees("who-can read topic shop.orders --cluster events", 0, "ok  "+invoices, "??  User:*")
+		m.sees("principal", 1, invoices, "rejected", "unknown")
+		m.sees("can-connect pod/invoices", 2, "unknown", "permission to list services")
+		m.sees("can-connect pod/invoices kafka:9092", 1, "does not resolve")
+		m.sees("audit", 0, "audit/incomplete", "permission to list")
+	}
+	requester.sees("acl grant produce billing.books --as pod/books --role-namespace "+billing, 0, "kafka.sluice.dev/cluster: ledger")
+	owner.sees("who-can read topic shop.orders --cluster events", 0, "ok  "+invoices, "??  User:*")
+	member{t, shop, viewer.config}.sees("audit", 2, "name your own with -n")
+
+	for namespace, hidden := range map[string]string{billing: "salaries|payroll|backup", shop: "backup"} {
+		var status corev1.ConfigMap
+		err := plane.client.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: teamstatus.ConfigMap}, &status)
+		if err != nil || regexp.MustCompile(hidden).MatchString(status.Data[teamstatus.Key]) || len(status.Labels)+len(status.Annotations) > 0 || len(status.OwnerReferences) != 1 {
+			t.Errorf("the status is %+v: %v", status, err)
+		}
+	}
+
+	granted := regexp.MustCompile(`name: ([^,]+)`).FindStringSubmatch(manifest)[1]
+	if err := plane.client.Delete(t.Context(), &rbacv1.RoleBinding{ObjectMeta: named(shop, granted)}); err != nil {
+		t.Fatal(err)
+	}
+	asked(t, "acl status --wait --timeout 1m", shop, owner.config, "to approve", 0)
+	for _, event := range []string{"grant", "revoke"} {
+		if line := regexp.MustCompile(`"event":"` + event + `","principal":"` + invoices + `.*"bindings":\["RoleBinding ` + shop + "/" + granted); !line.MatchString(strings.Join(log.lines(), "\n")) {
+			t.Errorf("the audit log has no %s: %q", event, log.lines())
+		}
+	}
+	requester.sees("can-i read topic shop.orders --as pod/invoices", 1, "no: "+invoices)
+
+	// The status outlives the last binding, so that a pipeline can wait for its removal.
+	if err := plane.client.Delete(t.Context(), request); err != nil {
+		t.Fatal(err)
+	}
+	asked(t, "acl status --wait --timeout 1m", billing, requester.config, "No RoleBinding", 0)
+
+	bindTopics(t, shop, "everything", "", "shop.orders", "*", accountIn(shop, "typo"))
+	asked(t, "acl status --wait --timeout 1m", shop, owner.config, "its delegation is limited to Read, Write, Describe", 1)
+	asked(t, "acl status --wait rolebinding/private", shop, owner.config, "applied", 0)
+	owner.sees("audit", 0, "partly applied", "acl/missing-account")
+	bindTopics(t, w.kafka, "gone", "", "shop*", "grant", teamOf("gone"))
+	member{t, w.kafka, w.admin}.sees("audit --fail-on never", 0, "acl/overlapping-delegation", "acl/missing-namespace", "ns/vault/sa/backup")
+
+	config := rest.CopyConfig(plane.config)
+	config.Impersonate.UserName = self
+	controller, err := client.New(config, client.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, err := range []error{
+		controller.Update(t.Context(), &rbacv1.Role{ObjectMeta: named(shop, "private")}), controller.List(t.Context(), &corev1.ConfigMapList{}),
+		controller.Create(t.Context(), &corev1.ConfigMap{ObjectMeta: named(shop, "other")}),
+	} {
+		if !apierrors.IsForbidden(err) {
+			t.Errorf("request %d of the controller is not forbidden: %v", i, err)
+		}
+	}
+}
+
+// Without the Roles controller, a namespace that runs its own Kafka still shows what its objects allow.
+func TestAMemberOfKafkasNamespaceGetsNoFalseNo(t *testing.T) {
+	home, other := newNamespace(t, nil, nil), newNamespace(t, nil, nil)
+	broker := kraftPod(home)
+	broker.Spec.Containers[0].Env = append(broker.Spec.Containers[0].Env, corev1.EnvVar{Name: "KAFKA_AUTHORIZER_CLASS_NAME", Value: "org.apache.kafka.metadata.authorizer.StandardAuthorizer"})
+	createForTest(t, broker)
+	createForTest(t, &corev1.Service{ObjectMeta: named(home, "kafka"), Spec: corev1.ServiceSpec{Selector: map[string]string{"app": "kafka"}, Ports: []corev1.ServicePort{{Name: "tcp", Port: 9092}}}})
+	bindTopics(t, home, "orders", "", "orders", "read", rbacv1.Subject{Kind: "User", Name: "User:app"})
+	admin, viewer := newMember(t, home, "admin"), newMember(t, home, "view")
+	admin.sees("can-i read topic orders --principal User:app", 0, "yes")
+	admin.sees("can-i write topic orders --principal User:app", 2, "unknown")
+	viewer.sees("can-i read topic orders --principal User:app", 2, "unknown", "roles")
+	viewer.sees("audit --fail-on never", 0, "audit/incomplete", broker.Name)
+
+	// This user also sees all Services, but not the pods behind them.
+	runClient(t, other, "app", "kafka."+home+":9092", false)
+	wider := newMember(t, other, "view")
+	createForTest(t, &rbacv1.ClusterRole{ObjectMeta: named("", other), Rules: []rbacv1.PolicyRule{{
+		APIGroups: []string{"", "networking.k8s.io", "networking.istio.io"}, Resources: []string{"services", "namespaces", "networkpolicies", "serviceentries"}, Verbs: []string{"get", "list", "watch"},
+	}}})
+	createForTest(t, &rbacv1.ClusterRoleBinding{
+		ObjectMeta: named("", other), RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: other}, Subjects: []rbacv1.Subject{{Kind: "User", Name: other + "-view"}},
+	})
+	wider.sees("can-connect pod/app", 2, "permission to list pods")
+}
