@@ -47,7 +47,7 @@ sed s/shop/billing/g ../roles/team.yaml | sed '/^# The team/,$d; s/\[grant\]/[gr
 	shop, billing := teamAdmin(t, "shop"), teamAdmin(t, "billing")
 	succeeds(t, billing+`sed 's/shop/billing/; s/checkout/invoices/' clients.yaml | kubectl apply -f -
 kubectl rollout status deploy/invoices
-sluice acl grant all topic 'billing.*' --as deploy/invoices --role-namespace billing | kubectl apply -f -`)
+sluice acl grant create,delete topic 'billing.*' --as deploy/invoices --role-namespace billing | kubectl apply -f -`)
 	fails(t, billing+"sluice acl status --wait", "partly applied", "Delete")
 	invoices := &securedCluster{bootstrap: e.bootstrap, clientPods: map[string]types.NamespacedName{
 		alice: {Namespace: "billing", Name: succeeds(t, billing+"kubectl get pods -l app=invoices -o 'jsonpath={.items[0].metadata.name}'")},
@@ -77,7 +77,7 @@ sluice acl grant all topic 'billing.*' --as deploy/invoices --role-namespace bil
 		return consumer.PollRecords(ctx, 1).Err()
 	}
 	denied("deleting its own topic beyond the delegation", deletion(own, "billing.paid"))
-	succeeds(t, billing+"kubectl get rolebindings -o name | grep invoices-all | xargs kubectl delete")
+	succeeds(t, billing+"kubectl get rolebindings -o name | grep invoices-create | xargs kubectl delete")
 
 	e.awaitAccess(t, "shop.reports", true)
 	succeeds(t, billing+documented(t, teamsGuide, "acl grant consume"))
