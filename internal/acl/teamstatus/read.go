@@ -27,7 +27,8 @@ func Read(ctx context.Context, reader client.Reader, namespace string) (*Status,
 	}
 }
 
-// ReadObjects returns the RoleBindings and the Kafka Roles of a namespace, for Status.Review.
+// ReadObjects returns the RoleBindings and Roles of a namespace, for Status.Review. A Role that does not
+// concern Kafka has only its name.
 func ReadObjects(ctx context.Context, reader client.Reader, namespace string) (*kafkaroles.Objects, error) {
 	objects := &kafkaroles.Objects{}
 	for _, kind := range []string{kafkaroles.RoleKind.Name, kafkaroles.BindingKind.Name} {
@@ -35,10 +36,14 @@ func ReadObjects(ctx context.Context, reader client.Reader, namespace string) (*
 		list.SetGroupVersionKind(rbacv1.SchemeGroupVersion.WithKind(kind + "List"))
 		if err := kube.Each(ctx, reader, list, 10*pageSize, func(object *unstructured.Unstructured) error {
 			root, err := kube.Tree(object)
-			if err == nil {
-				objects.Add(nil, root, namespace)
+			if err != nil {
+				return err
 			}
-			return err
+			before := len(objects.Roles)
+			if objects.Add(nil, root, namespace); kind == kafkaroles.RoleKind.Name && len(objects.Roles) == before {
+				objects.Roles = append(objects.Roles, &kafkaroles.Role{Object: kafkaroles.Object{Name: object.GetName()}})
+			}
+			return nil
 		}, client.InNamespace(namespace)); err != nil {
 			return nil, fmt.Errorf("listing the %ss of namespace %s: %w", kind, namespace, err)
 		}

@@ -48,7 +48,7 @@ func (s *Status) Review(current *kafkaroles.Objects, names []string, now time.Ti
 		}
 	}
 	for name, binding := range live.bindings {
-		if live.roleOf(binding) != nil {
+		if live.isForKafka(binding) {
 			expect(name, "")
 		}
 	}
@@ -78,21 +78,21 @@ func (s *Status) unreported(live objectIndex, name, cluster string) Row {
 	return row
 }
 
-// objectIndex holds the bindings and the Kafka Roles of one namespace by name.
+// objectIndex holds the bindings and Roles of one namespace by name.
 type objectIndex struct {
 	roles    map[string]*kafkaroles.Role
 	bindings map[string]*kafkaroles.Binding
+	// unbound is true if a Kafka Role has no binding.
+	unbound bool
 }
 
 func indexOf(objects *kafkaroles.Objects) objectIndex {
-	x := objectIndex{map[string]*kafkaroles.Role{}, map[string]*kafkaroles.Binding{}}
+	x := objectIndex{map[string]*kafkaroles.Role{}, map[string]*kafkaroles.Binding{}, objects != nil && len(objects.Unbound()) > 0}
 	if objects == nil {
 		return x
 	}
 	for _, role := range objects.Roles {
-		if len(role.Rules) > 0 {
-			x.roles[role.Name] = role
-		}
+		x.roles[role.Name] = role
 	}
 	for _, binding := range objects.Bindings {
 		x.bindings[binding.Name] = binding
@@ -100,11 +100,17 @@ func indexOf(objects *kafkaroles.Objects) objectIndex {
 	return x
 }
 
+// roleOf returns a binding's Role if that has Kafka rules, or else nil.
 func (x objectIndex) roleOf(binding *kafkaroles.Binding) *kafkaroles.Role {
-	if binding.RoleKind != kafkaroles.RoleKind.Name {
-		return nil
+	if role := x.roles[binding.Role]; binding.RoleKind == kafkaroles.RoleKind.Name && role != nil && len(role.Rules) > 0 {
+		return role
 	}
-	return x.roles[binding.Role]
+	return nil
+}
+
+// isForKafka includes a binding without a Role if a Kafka Role has no binding, which suggests a typo.
+func (x objectIndex) isForKafka(binding *kafkaroles.Binding) bool {
+	return x.roleOf(binding) != nil || x.unbound && binding.RoleKind == kafkaroles.RoleKind.Name && x.roles[binding.Role] == nil
 }
 
 // compare makes a row pending if it is for other versions of the objects.

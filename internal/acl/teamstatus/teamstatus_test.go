@@ -28,11 +28,12 @@ func TestReviewNeverTakesAnOldResultForANewOne(t *testing.T) {
 		"stopped controller":    {func(c *Cluster, _ *kafkaroles.Objects) { c.Checked = checked.Add(-time.Hour) }, nil, "[unknown]"},
 		"no room":               {func(c *Cluster, _ *kafkaroles.Objects) { c.Bindings, c.Truncated = nil, true }, nil, "[unknown]"},
 		"misspelled name":       {func(*Cluster, *kafkaroles.Objects) {}, []string{"c"}, "[unknown]"},
-		"wrong roleRef":         {func(c *Cluster, o *kafkaroles.Objects) { c.Bindings, o.Bindings[0].Role = nil, "x" }, []string{"b"}, "[refused]"},
+		"wrong roleRef":         {func(c *Cluster, o *kafkaroles.Objects) { c.Bindings, o.Bindings[0].Role = nil, "x" }, nil, "[refused]"},
+		"unrelated binding":     {func(c *Cluster, o *kafkaroles.Objects) { c.Bindings, o.Roles = nil, nil }, nil, "[]"},
 	} {
 		status := &Status{[]Cluster{{Name: "first", Checked: checked, Bindings: []Binding{{Name: "b", Version: "1", Role: "r", RoleVersion: "2", State: Applied}}}}}
 		objects := &kafkaroles.Objects{
-			Roles:    []*kafkaroles.Role{{Object: kafkaroles.Object{Name: "r", Version: "2"}, Rules: []kafkaroles.Rule{{}}}},
+			Roles:    []*kafkaroles.Role{{Object: kafkaroles.Object{Kind: "Role", Name: "r", Version: "2"}, Rules: []kafkaroles.Rule{{}}}},
 			Bindings: []*kafkaroles.Binding{{Object: kafkaroles.Object{Name: "b", Version: "1"}, RoleKind: "Role", Role: "r"}},
 		}
 		test.change(&status.Clusters[0], objects)
