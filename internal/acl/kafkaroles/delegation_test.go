@@ -99,3 +99,24 @@ func TestATeamGetsWhatItBothAsksForAndWasDelegated(t *testing.T) {
 		}
 	}
 }
+
+func TestAnApprovalSatisfiesExactlyTheRequest(t *testing.T) {
+	for _, delegated := range []string{"grant", "grant-read, grant-write"} {
+		for _, name := range []string{"shop.a", "shop.a*", "shop.a#2"} {
+			before := slices.Concat(delegate("shop", "shop.*", delegated), topics("pay", "r", name, "'*'", till))
+			grant := Grant{Namespace: "shop", Subject: access.RoleSubject{Kind: "ServiceAccount", Namespace: "pay", Name: "till"}}
+			var requested []access.Binding
+			for _, one := range outcomeIn(t, "pay", before).Requests {
+				requested, grant.Needs = append(requested, one.ACL), append(grant.Needs, access.Requirement{Operation: one.ACL.Operation, Pattern: one.ACL.Pattern})
+			}
+			manifest, err := grant.Manifest()
+			if err != nil {
+				t.Fatalf("%s under %s: %v", name, delegated, err)
+			}
+			approval := strings.Split(manifest, "---\n")
+			if got := outcomeIn(t, "shop", before, approval).ACLs; !slices.Equal(got, requested) || slices.ContainsFunc(outcomeIn(t, "pay", before, approval).Problems, (*Problem).IsRequest) {
+				t.Errorf("%s under %s: granted %v for %v", name, delegated, got, requested)
+			}
+		}
+	}
+}

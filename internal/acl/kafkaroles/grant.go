@@ -118,7 +118,9 @@ func (g *Grant) name(first access.Requirement, content string) string {
 func merged(needs []access.Requirement) (all []access.Requirement) {
 	for _, need := range needs {
 		if at := slices.IndexFunc(all, func(other access.Requirement) bool { return other.Pattern == need.Pattern }); at >= 0 {
-			all[at].Operation |= need.Operation
+			if all[at].Operation |= need.Operation; all[at].Operation&access.All != 0 {
+				all[at].Operation = access.All
+			}
 		} else {
 			all = append(all, need)
 		}
