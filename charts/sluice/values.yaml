@@ -145,7 +145,7 @@ rbacSync:
       # -- Memory request.
       memory: 64Mi
     limits:
-      # -- Memory limit. 10,000 ACLs need about a third of it.
+      # -- Memory limit. 10,000 ACLs need less than half of it.
       memory: 384Mi
 
 policies:
