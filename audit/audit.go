@@ -184,11 +184,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		return cmp.Or(cmp.Compare(a.Object.Namespace, b.Object.Namespace), cmp.Compare(a.Object.Name, b.Object.Name))
 	})
 	report.checkZones()
-	for i := range report.Pods {
-		if name := report.Pods[i].Object.Namespace; i == 0 || name != report.Pods[i-1].Object.Namespace {
-			report.Namespaces = append(report.Namespaces, c.namespace(ctx, name, report.Pods, s))
-		}
-	}
+	report.addNamespaces(ctx, c, s)
 	if err := report.checkOperators(ctx, c, s, append(operators, c.operatorsElsewhere(ctx)...)); err != nil {
 		return nil, err
 	}
@@ -206,6 +202,15 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	report.reportForbidden(ctx)
 	report.Conclude()
 	return report, nil
+}
+
+// addNamespaces describes the namespaces of the sorted pods.
+func (r *Report) addNamespaces(ctx context.Context, c *Cluster, s settings.Settings) {
+	for i := range r.Pods {
+		if name := r.Pods[i].Object.Namespace; i == 0 || name != r.Pods[i-1].Object.Namespace {
+			r.Namespaces = append(r.Namespaces, c.namespace(ctx, name, r.Pods, s))
+		}
+	}
 }
 
 // checkSluice runs the checks that need the webhook configurations.

@@ -163,19 +163,19 @@ func (c *Cluster) watch(ctx context.Context) error {
 }
 
 func (c *Cluster) readNamespaces(ctx context.Context) error {
-	add := func(object *corev1.Namespace) error {
-		c.namespaces[object.Name] = namespaceMetadata{object.Labels, object.Annotations}
-		return nil
-	}
 	return fallback.Of(ctx).List(surroundings.NamespaceKind.Resource(), func(name string) error {
 		if name == metav1.NamespaceAll {
-			return kube.Each(ctx, c.reader, &corev1.NamespaceList{}, pageSize, add)
+			return kube.Each(ctx, c.reader, &corev1.NamespaceList{}, pageSize, func(object *corev1.Namespace) error {
+				c.namespaces[object.Name] = namespaceMetadata{object.Labels, object.Annotations}
+				return nil
+			})
 		}
 		var object corev1.Namespace
-		if err := c.reader.Get(ctx, client.ObjectKey{Name: name}, &object); err != nil {
-			return err
+		err := c.reader.Get(ctx, client.ObjectKey{Name: name}, &object)
+		if err == nil {
+			c.namespaces[name] = namespaceMetadata{object.Labels, object.Annotations}
 		}
-		return add(&object)
+		return err
 	})
 }
 

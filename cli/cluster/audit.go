@@ -110,12 +110,7 @@ your $PATH.`,
 			if failed != nil {
 				return failed
 			}
-			for _, report := range reports {
-				if worst, ok := report.Worst(); ok && failOn != app.Never && worst.AtLeast(verdict.Severity(failOn)) {
-					return app.Exit(app.ExitFindings, nil)
-				}
-			}
-			return nil
+			return auditExit(reports, failOn)
 		}),
 	}
 	installationFlags(a, command, &l)
@@ -128,6 +123,15 @@ your $PATH.`,
 	severities := []string{string(verdict.Error), string(verdict.Warning), string(verdict.Info), app.Never}
 	app.Choose(command, &failOn, "fail-on", "", "lowest severity that causes exit code 1: `error|warning|info|never`", severities...)
 	return command
+}
+
+func auditExit(reports []*audit.Report, failOn string) error {
+	for _, report := range reports {
+		if worst, ok := report.Worst(); ok && failOn != app.Never && worst.AtLeast(verdict.Severity(failOn)) {
+			return app.Exit(app.ExitFindings, nil)
+		}
+	}
+	return nil
 }
 
 // auditAll audits the clusters in turn. A cluster that fails is omitted from the reports and

@@ -9,7 +9,7 @@ import (
 
 // assign groups the connections by cluster. The last group has those that belong to none.
 func assign(clusters []*rights, connections []Connection) [][]Connection {
-	groups := make([][]Connection, len(clusters))
+	groups := make([][]Connection, len(clusters)+1)
 	var stray []Connection
 	for _, one := range connections {
 		at := slices.IndexFunc(clusters, func(r *rights) bool { return r.has(one.Server) })
@@ -21,7 +21,7 @@ func assign(clusters []*rights, connections []Connection) [][]Connection {
 		}
 	}
 	// A client with a wrong address is drawn where its ACLs are.
-	elsewhere := slices.DeleteFunc(stray, func(one Connection) (placed bool) {
+	groups[len(clusters)] = slices.DeleteFunc(stray, func(one Connection) (placed bool) {
 		for at, cluster := range clusters {
 			arrives := func(other Connection) bool { return other.From == one.From && other.Server.Name != "" }
 			if moved := one; one.Server.Name == "" && !slices.ContainsFunc(groups[at], arrives) {
@@ -32,7 +32,7 @@ func assign(clusters []*rights, connections []Connection) [][]Connection {
 		}
 		return placed
 	})
-	return append(groups, elsewhere)
+	return groups
 }
 
 // intended returns a connection's principal. A broken client may have none, and then gets the one whose

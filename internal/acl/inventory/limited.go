@@ -101,19 +101,26 @@ func (sel *Selection) addReportedACLs(all *Set) (done bool, err error) {
 		all.showsDenies = all.Described && target.Namespace == limited.Namespace && len(source.Unread) == 0
 		all.Hidden = fmt.Errorf("no Roles controller has reported access for namespace %s, and %w", limited.Namespace, all.Hidden)
 		return !all.showsDenies, nil
-	case c.CheckCurrent(time.Now()) != nil:
-		all.Hidden = c.CheckCurrent(time.Now())
-		return true, nil
-	case c.ACLs == nil:
-		all.Hidden = fmt.Errorf("the Roles controller has not reported the ACLs of Kafka cluster %s, because it cannot read them or they are too many; %s", c.Name, limited.Missing)
-		return true, nil
+	}
+	all.useStatus(limited, c)
+	return true, nil
+}
+
+// useStatus adds the ACLs of a status, or sets Hidden to the reason why it has none to rely on.
+func (set *Set) useStatus(limited *Limits, c *teamstatus.Cluster) {
+	if err := c.CheckCurrent(time.Now()); err != nil {
+		set.Hidden = err
+		return
+	}
+	if c.ACLs == nil {
+		set.Hidden = fmt.Errorf("the Roles controller has not reported the ACLs of Kafka cluster %s, because it cannot read them or they are too many; %s", c.Name, limited.Missing)
+		return
 	}
 	// The status shows what became of the other objects' ACLs.
-	all.Bindings = slices.DeleteFunc(all.Bindings, func(b access.Binding) bool { return all.UserOf(b.Principal) == nil })
-	all.Bindings = append(all.Bindings, teamstatus.Bindings(c.ACLs)...)
-	all.hasRoles, all.showsDenies, all.isComplete = true, true, c.AccountsOf(limited.Namespace)
-	all.Doubts = append(all.Doubts, errors.New("this uses the ACLs of Kafka cluster "+c.Name+" that the Roles controller has reported to namespace "+limited.Namespace))
-	return true, nil
+	set.Bindings = slices.DeleteFunc(set.Bindings, func(b access.Binding) bool { return set.UserOf(b.Principal) == nil })
+	set.Bindings = append(set.Bindings, teamstatus.Bindings(c.ACLs)...)
+	set.hasRoles, set.showsDenies, set.isComplete = true, true, c.AccountsOf(limited.Namespace)
+	set.Doubts = append(set.Doubts, errors.New("this uses the ACLs of Kafka cluster "+c.Name+" that the Roles controller has reported to namespace "+limited.Namespace))
 }
 
 // ShowsAll reports whether no hidden ACL can change what a principal may do.

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	bearerVariable = "SLUICE_PROMETHEUS_TOKEN"
+	bearerVariable = "SLUICE_PROMETHEUS_TOKEN" //nolint:gosec // the name of a variable
 	maxCredentials = 1 << 20
 )
 
