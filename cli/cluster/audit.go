@@ -28,8 +28,9 @@ func auditCommand(a *app.App, acls ACLReader) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "audit",
 		Short: "Check the Kafka and ZooKeeper pods running in a cluster",
-		Long: `Check the running pods of a cluster with the same rules as "sluice check". The
-report also covers:
+		Long: `Check the running pods of a cluster with the same rules as "sluice check". To
+run it as "kubectl sluice audit", install the binary as kubectl-sluice on your
+$PATH. The report also covers:
 
   - Sluice's own webhook and Roles controller, shadow mode, and how Kafka's ACLs
     differ from the Roles
@@ -61,10 +62,7 @@ get Sluice's settings and the ConfigMaps that pods refer to. It also lists
 StatefulSets, Deployments and DaemonSets, and gets the controller's Leases and
 the metadata of the Secret sluice-identity; without these permissions it reports
 "unknown". With -n, the view role of those namespaces is enough for a partial
-report.
-
-To run it as "kubectl sluice audit", install the binary as kubectl-sluice on
-your $PATH.`,
+report.`,
 		Example: `  # Audit the cluster of the current kubeconfig context
   sluice audit
 
