@@ -93,13 +93,14 @@ func runClient(t *testing.T, namespace, name, address string, meshed bool) {
 func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
 	w := installWatched(t)
 	self := "system:serviceaccount:" + w.namespace + ":" + w.controller
-	addresses, clusters, ports := map[string]string{}, "", ""
+	addresses := map[string]string{}
+	var clusters, ports []string
 	for _, name := range []string{"events", "ledger"} {
 		local := kafkatest.Start(t, kafkatest.StoreACLs(name))
 		_, port, _ := net.SplitHostPort(local)
 		// The controller only needs its first address.
-		addresses[name], ports = name+"."+w.kafka+":"+port, ports+port+","
-		clusters += fmt.Sprintf("{namespace: %s, name: %s, bootstrap: '%s,%s'},", w.kafka, name, local, addresses[name])
+		addresses[name], ports = name+"."+w.kafka+":"+port, append(ports, port)
+		clusters = append(clusters, fmt.Sprintf("{namespace: %s, name: %s, bootstrap: '%s,%s'}", w.kafka, name, local, addresses[name]))
 		admin, err := kafka.Connect(kafka.Options{Bootstrap: []string{local}})
 		if err == nil {
 			t.Cleanup(admin.Close)
@@ -111,7 +112,7 @@ func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	log := w.runController(t, "{trustDomain: td, removalDelay: 1s, auditLog: true, allowClosing: true, identityPorts: ["+ports+"], clusters: ["+clusters+"]}")
+	log := w.runController(t, "{trustDomain: td, removalDelay: 1s, auditLog: true, allowClosing: true, identityPorts: ["+strings.Join(ports, ",")+"], clusters: ["+strings.Join(clusters, ",")+"]}")
 
 	shop, billing := newNamespace(t, inMesh, nil), newNamespace(t, inMesh, nil)
 	owner, requester, viewer := newMember(t, shop, "admin"), newMember(t, billing, "admin"), newMember(t, billing, "view")
@@ -192,8 +193,9 @@ func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
 	}
 	requester.sees("can-i read topic shop.orders --as pod/invoices", 1, "no: "+invoices)
 
-	// The status outlives the last binding, so that a pipeline can wait for its removal.
-	if err := plane.client.Delete(t.Context(), request); err != nil {
+	// The status outlives the last grant, so that a pipeline can wait for its removal.
+	request.Rules = nil
+	if err := plane.client.Update(t.Context(), request); err != nil {
 		t.Fatal(err)
 	}
 	asked(t, "acl status --wait --timeout 1m", billing, requester.config, "No RoleBinding", 0)

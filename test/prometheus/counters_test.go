@@ -52,11 +52,11 @@ func memberOf(node string, spans ...span) string {
 
 // broker returns a broker's series. The values are its start times.
 func broker(node string, spans ...span) string {
-	all := memberOf(node, spans...)
+	all := []string{memberOf(node, spans...)}
 	for _, name := range []string{"kafka_server_start_time_seconds", "sluice_client_left_out_total", "kafka_server_replicamanager_partitioncount"} {
-		all += samples(name, targetOf(node), spans...)
+		all = append(all, samples(name, targetOf(node), spans...))
 	}
-	return all + samples("sluice_client_requests_total", targetOf(node)+`,user="admin",request="Metadata",resource="topic",resource_name="x"`, spans...)
+	return strings.Join(all, "") + samples("sluice_client_requests_total", targetOf(node)+`,user="admin",request="Metadata",resource="topic",resource_name="x"`, spans...)
 }
 
 // controller returns the series of an active controller that does not count. The values are its brokers.
