@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/sluice-dev/sluice/access"
 )
@@ -152,18 +153,19 @@ func (r *resolver) bind(binding *Binding, subject Subject, parts roleParts, outc
 	if len(parts.granted)+len(parts.wanted) == 0 {
 		return unusable
 	}
-	principal, err := r.principal(binding, subject.RoleSubject)
+	principals, err := r.principals(binding, subject.RoleSubject)
 	if err != nil {
 		return err
 	}
-	r.request(binding, subject, principal, parts.wanted, outcome)
+	r.request(binding, subject, principals[0], parts.wanted, outcome)
 	var refused []access.Binding
 	for _, b := range parts.granted {
-		b.Principal = principal
-		if binding.Namespace != r.Namespace && endsAllFetchSessions(b) {
-			refused = append(refused, b)
-		} else {
-			outcome.ACLs = append(outcome.ACLs, b)
+		for _, b.Principal = range principals {
+			if binding.Namespace != r.Namespace && endsAllFetchSessions(b) {
+				refused = append(refused, b)
+			} else {
+				outcome.ACLs = append(outcome.ACLs, b)
+			}
 		}
 	}
 	if len(refused) > 0 {
@@ -173,16 +175,22 @@ func (r *resolver) bind(binding *Binding, subject Subject, parts roleParts, outc
 	return unusable
 }
 
-func (r *resolver) principal(binding *Binding, subject access.RoleSubject) (string, error) {
+// principals returns at least one Kafka principal of a subject.
+func (r *resolver) principals(binding *Binding, subject access.RoleSubject) ([]string, error) {
 	if err := errors.Join(checkName(subject.Name), checkName(cmp.Or(subject.Namespace, "-"))); err != nil {
-		return "", err
+		return nil, err
 	}
 	namespace, name, isAccount := subject.Account()
 	if !isAccount {
-		return subject.Principal("")
+		principal, err := subject.Principal("")
+		return []string{principal}, err
 	}
 	if namespace = cmp.Or(namespace, binding.Namespace); namespace == "" {
-		return "", fmt.Errorf("the namespace of ServiceAccount %s is unknown; set it in the subject, or pass --namespace", name)
+		return nil, fmt.Errorf("the namespace of ServiceAccount %s is unknown; set it in the subject, or pass --namespace", name)
 	}
-	return r.Account(namespace, name), nil
+	all := []string{r.Account(namespace, name)}
+	if r.Also != nil {
+		all = append(all, r.Also(namespace, name))
+	}
+	return slices.Compact(all), nil
 }

@@ -83,8 +83,8 @@ func ReadBinding(ctx context.Context, state surroundings.Surroundings, root *doc
 		if team := subject.team(); team != "" {
 			bound.Teams[team] = subject.At.Get("name")
 		}
-		if principal, err := (&resolver{Target: target}).principal(binding, subject.RoleSubject); err == nil {
-			bound.Subjects[principal] = cmp.Or(subject.At.Get("name"), subject.At)
+		if principals, err := (&resolver{Target: target}).principals(binding, subject.RoleSubject); err == nil {
+			bound.Subjects[principals[0]] = cmp.Or(subject.At.Get("name"), subject.At)
 		}
 	}
 	return bound

@@ -15,8 +15,10 @@ import (
 type Target struct {
 	// Namespace is where the brokers run. Name is compared with ClusterLabel.
 	Namespace, Name string
-	// Account returns the principal of a service account.
-	Account func(namespace, name string) string
+	// Account returns the principal of a service account. Also, if set, returns its second one, on brokers
+	// with listeners for both mesh identity and tokens. That does not count against the limits on ACLs, so
+	// adding a listener revokes nothing.
+	Account, Also func(namespace, name string) string
 	// Names lists all Kafka clusters, if they are known, so that a mistyped label is reported.
 	Names []string
 	// ListedAllows accepts Allow ACLs in a Role's annotation. The controller does not, because the
