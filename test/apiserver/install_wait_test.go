@@ -18,7 +18,7 @@ func TestInstallWaitsForTheNewPods(t *testing.T) {
 			t.Fatalf("install %q ended with %d, want %d", arguments, got, code)
 		}
 	}
-	run(1, "has no ready pod", "--wait", "--timeout", "5s", "--set", "replicas=1,webhooks.failurePolicy=Fail")
+	run(1, "has no ready pod", "--wait=3s", "--timeout", "5m", "--set", "replicas=1,webhooks.failurePolicy=Fail")
 
 	runNode(t, "sluice-system")
 	run(0, "ok: the webhook receives pods in namespace default", "--wait", "2m")
