@@ -39,12 +39,12 @@ type Index struct {
 	bindings []Binding
 	at       map[Pattern][]Binding
 	// lengths holds the distinct prefix lengths per resource type, longest first.
-	lengths [User + 1][]int
+	lengths map[Resource][]int
 }
 
 // New returns an Index of the bindings. As in Kafka, their order is irrelevant.
 func New(bindings []Binding, config Config) *Index {
-	x := &Index{config: config, bindings: slices.Clone(bindings), at: map[Pattern][]Binding{}}
+	x := &Index{config: config, bindings: slices.Clone(bindings), at: map[Pattern][]Binding{}, lengths: map[Resource][]int{}}
 	slices.SortFunc(x.bindings, Binding.Compare)
 	x.bindings = slices.Compact(x.bindings)
 	for from := 0; from < len(x.bindings); {

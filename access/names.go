@@ -50,6 +50,12 @@ const (
 	User
 )
 
+// The resource types of internal/acl/restapi. Their codes leave room for Kafka's.
+const (
+	subject Resource = iota + 64
+	connector
+)
+
 var resourceNames = []string{"Topic", "Group", "Cluster", "TransactionalId", "DelegationToken", "User"}
 
 // supported maps each resource type to the operations that brokers check on it.
@@ -60,6 +66,8 @@ var supported = map[Resource]Operations{
 	TransactionalID: Describe | Write | TwoPhaseCommit,
 	DelegationToken: Describe,
 	User:            CreateTokens | DescribeTokens,
+	subject:         Read | Write | Delete,
+	connector:       Read | Write | Delete | Alter | Describe,
 }
 
 // Operations returns the operations that apply to the resource type.
@@ -93,7 +101,12 @@ func (o Operations) String() string {
 	return strings.Join(names, ", ")
 }
 
-func (r Resource) String() string { return resourceNames[r-Topic] }
+func (r Resource) String() string {
+	if r >= subject {
+		return []string{"Subject", "Connector"}[r-subject]
+	}
+	return resourceNames[r-Topic]
+}
 
 // Word returns the command-line spelling: topic, transactional-id.
 func (r Resource) Word() string { return r.word("-", strings.ToLower) }

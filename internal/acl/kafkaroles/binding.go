@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
 // ErrClusterRole explains why a ClusterRole grants nothing.
@@ -159,12 +160,18 @@ func (r *resolver) bind(binding *Binding, subject Subject, parts roleParts, outc
 	}
 	r.request(binding, subject, principals[0], parts.wanted, outcome)
 	var refused []access.Binding
+	_, _, isAccount := subject.Account()
 	for _, b := range parts.granted {
 		for _, b.Principal = range principals {
-			if binding.Namespace != r.Namespace && endsAllFetchSessions(b) {
+			switch {
+			case binding.Namespace != r.Namespace && endsAllFetchSessions(b):
 				refused = append(refused, b)
-			} else {
+			case !restapi.Is(b):
 				outcome.ACLs = append(outcome.ACLs, b)
+			case !isAccount && b.Principal != access.Everybody:
+				unusable = errNoMeshIdentity
+			case b.Principal == principals[0]:
+				outcome.REST = append(outcome.REST, b)
 			}
 		}
 	}

@@ -43,6 +43,7 @@ func BoundTo(ctx context.Context, state surroundings.Surroundings, role verdict.
 
 // Bound is what one RoleBinding grants.
 type Bound struct {
+	// ACLs include the permissions on subjects and connectors.
 	ACLs []access.Binding
 	// Subjects maps each principal to the first subject that has it.
 	Subjects map[string]*document.Node
@@ -74,7 +75,7 @@ func ReadBinding(ctx context.Context, state surroundings.Surroundings, root *doc
 	}}
 	for _, outcome := range objects.Resolve(target).Outcomes {
 		if outcome.Object == &binding.Object {
-			bound.ACLs, bound.Delegated = outcome.ACLs, outcome.Delegated
+			bound.ACLs, bound.Delegated = slices.Concat(outcome.ACLs, outcome.REST), outcome.Delegated
 			bound.Invalid = slices.DeleteFunc(outcome.Problems, func(p *Problem) bool { return p.Reason != Invalid || p.In != &binding.Object })
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
 // GrantVerb delegates names to the namespace of a RoleBinding's subject, and a verb such as grant-read
@@ -46,7 +47,7 @@ func (d Delegation) String() string {
 // IsReadOnly reports whether it lets its namespace change nothing. Read on a group commits its offsets.
 func (d Delegation) IsReadOnly() bool {
 	harmless := access.Describe | access.DescribeConfigs
-	if d.Resource == access.Topic {
+	if d.Resource != access.Group {
 		harmless |= access.Read
 	}
 	return d.Operations&^harmless == 0
@@ -57,7 +58,7 @@ func Overlap(a, b access.Pattern) bool { return a.Covers(b) || b.Covers(a) }
 
 // Delegable reports whether Kafka's namespace can delegate names of a resource type.
 func Delegable(resource access.Resource) bool {
-	return resource == access.Topic || resource == access.Group || resource == access.TransactionalID
+	return resource == access.Topic || resource == access.Group || resource == access.TransactionalID || slices.Contains(restapi.Resources, resource)
 }
 
 func isGrant(verb string) bool { return verb == GrantVerb || strings.HasPrefix(verb, GrantVerb+"-") }
@@ -72,17 +73,20 @@ func delegatedBy(verb string, resource access.Resource) access.Operations {
 		return 0
 	}
 	b := access.Binding{Pattern: access.Pattern{Resource: resource, Name: access.Anything}, Principal: access.Everybody, Host: access.Anywhere, Operation: operation}
+	if restapi.Is(b) {
+		return restapi.Implied(b)
+	}
 	return access.New([]access.Binding{b}, access.Config{}).Somewhere(b.Principal, b.Pattern) & resource.Operations()
 }
 
 // delegate records what the verbs for which isGrant is true mean for the valid part of a rule.
 func (m *Meaning) delegate(rule access.RoleRule, verbs []string) {
 	rule.Verbs = []string{"*"}
-	all, _ := rule.Bindings("") // the caller reports the same error
+	all, _ := expand(rule) // the caller reports the same error
 	all = slices.DeleteFunc(all, func(b access.Binding) bool { return !Delegable(b.Resource) })
 	if len(all) == 0 {
 		if len(rule.Resources) > 0 {
-			m.Invalid = append(m.Invalid, errors.New("the verb grant only applies to topics, groups and transactionalids"))
+			m.Invalid = append(m.Invalid, errors.New("the verb grant only applies to topics, groups, transactionalids, subjects and connectors"))
 		}
 		return
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
 // Grant is the smallest Role and RoleBinding that give one subject some permissions.
@@ -87,6 +88,8 @@ func (g *Grant) check() error {
 		return fmt.Errorf("%.64q is not a valid name for the Role's namespace", g.Namespace)
 	case len(validation.IsValidLabelValue(g.Cluster)) > 0:
 		return fmt.Errorf("%.64q is not a valid value for the label %s", g.Cluster, ClusterLabel)
+	case !isAccount && slices.ContainsFunc(g.Needs, func(need access.Requirement) bool { return slices.Contains(restapi.Resources, need.Resource) }):
+		return errNoMeshIdentity
 	case isAccount && !identity.IsAccount(namespace+"/"+name):
 		return fmt.Errorf("%.128q is not the namespace and name of a service account", namespace+"/"+name)
 	}

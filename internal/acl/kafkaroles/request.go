@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
 // Request is an ACL that a RoleBinding asks for on a name that another namespace owns. It grants nothing.
@@ -62,7 +63,8 @@ func settle(outcomes []*Outcome) {
 	if !slices.ContainsFunc(outcomes, func(o *Outcome) bool { return len(o.Requests) > 0 }) {
 		return
 	}
-	index := access.New((&Result{Outcomes: outcomes}).ACLs(), access.Config{}).WithPartitionACLs()
+	all := &Result{Outcomes: outcomes}
+	index := access.New(append(all.ACLs(), restapi.Index(all.REST()).Bindings()...), access.Config{}).WithPartitionACLs()
 	for _, outcome := range outcomes {
 		open := map[string]*RequestError{}
 		for i := range outcome.Requests {

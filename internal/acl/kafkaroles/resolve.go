@@ -70,11 +70,12 @@ func (p *Problem) IsRequest() bool {
 type Outcome struct {
 	Object *Object
 	// Role is that of a RoleBinding, and nil for an annotation.
-	Role      *Object
-	ACLs      []access.Binding
-	Delegated []Delegation
-	Requests  []Request
-	Problems  []*Problem
+	Role *Object
+	// ACLs are for Kafka, and REST holds the permissions on subjects and connectors.
+	ACLs, REST []access.Binding
+	Delegated  []Delegation
+	Requests   []Request
+	Problems   []*Problem
 }
 
 // report limits the number of problems, but always keeps the first of each kind.
@@ -100,6 +101,14 @@ type Result struct {
 func (r *Result) ACLs() (all []access.Binding) {
 	for _, outcome := range r.Outcomes {
 		all = append(all, outcome.ACLs...)
+	}
+	return all
+}
+
+// REST is like ACLs for subjects and connectors.
+func (r *Result) REST() (all []access.Binding) {
+	for _, outcome := range r.Outcomes {
+		all = append(all, outcome.REST...)
 	}
 	return all
 }

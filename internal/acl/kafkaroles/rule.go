@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
 // Rule is a Role rule in access.RoleGroup. At is its node in a manifest.
@@ -25,7 +26,7 @@ type Rule struct {
 
 // Meaning is what a rule grants to a subject.
 type Meaning struct {
-	// ACLs have no principal.
+	// ACLs have no principal. They include the permissions on subjects and connectors.
 	ACLs      []access.Binding
 	Delegated []Delegation
 	// Invalid lists the parts of the rule that grant nothing. The other parts still count, so that a
@@ -91,11 +92,12 @@ func (r *Rule) Read() (m Meaning) {
 		return m
 	}
 	var err error
-	if m.ACLs, err = valid.Bindings(""); err != nil {
+	if m.ACLs, err = expand(valid); err != nil {
 		m.Invalid = append(m.Invalid, err)
 	}
 	m.ACLs = slices.DeleteFunc(m.ACLs, isInapplicable)
 	m.Impossible = impossible(m.ACLs, valid)
+	m.ACLs = slices.DeleteFunc(m.ACLs, hasImpossibleRESTName)
 	if verbs := slices.DeleteFunc(slices.Clone(r.Verbs), func(verb string) bool { return !isGrant(verb) }); len(verbs) > 0 {
 		m.delegate(valid, verbs)
 	}
@@ -115,13 +117,13 @@ func isInapplicable(b access.Binding) bool {
 
 // checkVerbs records an error for each verb that applies to none of the rule's resources.
 func (m *Meaning) checkVerbs(rule access.RoleRule) {
-	resources, _ := access.RoleRule{Resources: rule.Resources, Verbs: []string{"*"}}.Bindings("") // the words are valid
+	resources, _ := expand(access.RoleRule{Resources: rule.Resources, Verbs: []string{"*"}}) // the words are valid
 	var possible access.Operations
 	for _, b := range resources {
 		possible |= b.Resource.Operations()
 	}
 	for _, verb := range rule.Verbs {
-		acls, _ := access.RoleRule{Resources: rule.Resources, Verbs: []string{verb}}.Bindings("")
+		acls, _ := expand(access.RoleRule{Resources: rule.Resources, Verbs: []string{verb}})
 		if len(resources) > 0 && len(slices.DeleteFunc(acls, isInapplicable)) == 0 && len(m.Invalid) < maxErrors {
 			m.Invalid = append(m.Invalid, fmt.Errorf("the verb %.64s %w to %.128s; remove it, or use %s",
 				verb, ErrInapplicableVerb, strings.Join(rule.Resources, " or "), strings.ToLower(possible.String())))
@@ -129,10 +131,12 @@ func (m *Meaning) checkVerbs(rule access.RoleRule) {
 	}
 }
 
-// impossible returns an error for the first ACL of a rule that applies to no topic or partition.
+// impossible returns an error for the first ACL of a rule that applies to no topic, partition, subject or connector.
 func impossible(acls []access.Binding, rule access.RoleRule) error {
 	for _, b := range acls {
 		switch {
+		case hasImpossibleRESTName(b):
+			return restapi.CheckName(b.Pattern)
 		case b.Resource != access.Topic || topicName.MatchString(b.Name):
 		// A name that only suits groups may share their rule, but not an attempt at a pattern.
 		case len(rule.Resources) > 1 && !strings.ContainsAny(b.Name, "*$"):
@@ -165,7 +169,7 @@ func (m *Meaning) keep(words []string, validate func(string) error) (valid []str
 }
 
 func check(rule access.RoleRule) error {
-	_, err := rule.Bindings("")
+	_, err := expand(rule)
 	return err
 }
 

@@ -111,3 +111,23 @@ func (o *Objects) withoutReplaced() []*Binding {
 	}
 	return slices.DeleteFunc(slices.Clone(o.Bindings), func(b *Binding) bool { return b.Context && own[roleKey{b.Kind, b.Namespace, b.Name}] })
 }
+
+// WithContext returns a copy in which the objects of the context grant too, unless the input replaces them.
+func (o *Objects) WithContext() (all Objects) {
+	own := map[roleKey]bool{}
+	for _, role := range o.Roles {
+		own[roleKey{role.Kind, role.Namespace, role.Name}] = !role.Context || own[roleKey{role.Kind, role.Namespace, role.Name}]
+	}
+	for _, role := range o.Roles {
+		if copied := *role; !role.Context || !own[roleKey{role.Kind, role.Namespace, role.Name}] {
+			copied.Context = false
+			all.Roles = append(all.Roles, &copied)
+		}
+	}
+	for _, binding := range o.withoutReplaced() {
+		copied := *binding
+		copied.Context = false
+		all.Bindings = append(all.Bindings, &copied)
+	}
+	return all
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
 	"github.com/sluice-dev/sluice/mesh"
@@ -151,7 +152,7 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 		}
 		all = append(all, &template)
 	}
-	if len(all) > 0 && role.Kind == kafkaroles.RoleKind.Name {
+	if role.Kind == kafkaroles.RoleKind.Name && slices.ContainsFunc(all, func(one facts.Instance) bool { return !one.(*rule).onlyREST() }) {
 		all[0].(*rule).openBrokers = featurefacts.WithoutAuthorizer(ctx, role.Namespace)
 	}
 	return all
@@ -186,6 +187,11 @@ func (r *rule) Named() facts.Subject { return facts.KafkaRule }
 func (r *rule) Called() string       { return "a Kafka " + r.source + " in " + r.Name.String() }
 func (r *rule) Within() facts.Home   { return r.Home }
 func (r *rule) place() facts.Place   { return facts.At(r.at) }
+
+// onlyREST reports whether a sidecar enforces all of it, so that it needs no authorizer.
+func (r *rule) onlyREST() bool {
+	return len(r.acls) > 0 && !slices.ContainsFunc(r.acls, func(b access.Binding) bool { return !restapi.Is(b) })
+}
 
 // allowed returns the first single operation that fits, or "".
 func (r *rule) allowed(fits func(access.Binding) bool) string {

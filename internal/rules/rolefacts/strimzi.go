@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -40,7 +41,7 @@ func userOperators(ctx context.Context, state surroundings.Surroundings, role *k
 // which a Role in a namespace can grant it. The latter may be empty.
 func findUnreadable(acls []access.Binding, namespace string, operators func() []verdict.Object) (permission, kafka string) {
 	for _, b := range acls {
-		if b.Principal = cmp.Or(b.Principal, access.Everybody); strimzi.CheckACL(b) == nil {
+		if b.Principal = cmp.Or(b.Principal, access.Everybody); restapi.Is(b) || strimzi.CheckACL(b) == nil {
 			continue
 		}
 		text := fmt.Sprintf("%s on %s", b.Operation, b.Pattern)
