@@ -17,6 +17,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
+	"github.com/sluice-dev/sluice/internal/network/unwatched"
+	"github.com/sluice-dev/sluice/internal/rules/restfacts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -138,6 +140,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	sites := multicluster.Read(ctx, state)
 	var operators []surroundings.Object
 	var nodes drift.Nodes
+	withPolicies := restfacts.WithPolicies(ctx, func() surroundings.Surroundings { return unwatched.WithPolicies(ctx, state, c.ObjectsOf) })
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		if err != nil {
@@ -156,7 +159,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 			}
 			return nil
 		}
-		result, err := review.Review(ctx, pipeline.Request{Root: root, SkipMutators: true})
+		result, err := review.Review(withPolicies, pipeline.Request{Root: root, SkipMutators: true})
 		if err != nil {
 			return err
 		}

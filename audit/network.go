@@ -2,7 +2,6 @@ package audit
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -13,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/network/unwatched"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -54,33 +54,22 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 	if err != nil {
 		return nil, err
 	}
-	var listed []surroundings.Object
-	gaps := map[surroundings.Kind]surroundings.Gap{}
-	for _, kind := range slices.Concat(surroundings.ConnectionKinds, resourceKinds, []surroundings.Kind{surroundings.StrimziNodePool}) {
-		found, err := c.ObjectsOf(ctx, kind)
-		if ctx.Err() != nil {
-			return nil, ctx.Err()
-		}
-		if err != nil {
-			gaps[kind] = surroundings.ListGap(kind, errors.Unwrap(err))
-		}
-		if !slices.Contains(resourceKinds, kind) {
-			listed = append(listed, found...)
-		}
-		if slices.Contains(resourceKinds, kind) || kind == surroundings.ServiceEntry || kind == surroundings.VirtualService {
-			for _, resource := range found {
-				requests = append(requests, pipeline.Request{Root: resource.Root, SkipMutators: true})
-			}
-		}
+	stateKinds := append(slices.Clip(surroundings.ConnectionKinds), surroundings.StrimziNodePool)
+	lists := unwatched.Read(ctx, c.ObjectsOf, slices.Concat(stateKinds, resourceKinds)...)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
 	}
-	state := surroundings.WithGaps(surroundings.With(surroundings.WithSettings(c.moved.State(&snapshot{Cluster: c}), s.Mesh), listed...), gaps)
+	for _, resource := range append(lists.Of(surroundings.ServiceEntry, surroundings.VirtualService), lists.Of(resourceKinds...)...) {
+		requests = append(requests, pipeline.Request{Root: resource.Root, SkipMutators: true})
+	}
+	state := lists.Over(surroundings.WithSettings(c.moved.State(&snapshot{Cluster: c}), s.Mesh), stateKinds...)
 	network, err := pipeline.New(s, state).Network(ctx, requests, nil, pipeline.Running)
 	if err != nil {
 		return nil, err
 	}
 	network.Unlisted = append(network.Unlisted, unlisted...)
 	for _, kind := range resourceKinds {
-		if gap, ok := gaps[kind]; ok && kind != surroundings.StrimziUser {
+		if gap, ok := lists.Gaps[kind]; ok && kind != surroundings.StrimziUser {
 			network.Unlisted = append(network.Unlisted, gap.Message)
 		}
 	}

@@ -168,7 +168,7 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 		return result, err
 	}
 
-	unpatched := append(p.widening(ctx, &request, w, state), p.requestedFeatures(ctx, &request, w)...)
+	unpatched := slices.Concat(p.widening(ctx, &request, w, state), p.requestedFeatures(ctx, &request, w), p.restAPI(ctx, &request, w))
 	root, patched, awaitsIdentity := request.Root, false, false
 	if !request.SkipMutators {
 		owner := w.WrittenBy()
@@ -254,7 +254,7 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 		mutators.Summarise(ctx, review, false)
 		result.Operations = editor.Operations()
 	}
-	unpatched := append(p.resourceWidening(ctx, request, cmp.Or(result.Object.Namespace, request.Namespace)), p.requestedFeatures(ctx, request, nil)...)
+	unpatched := slices.Concat(p.resourceWidening(ctx, request, cmp.Or(result.Object.Namespace, request.Namespace)), p.requestedFeatures(ctx, request, nil), p.restAPI(ctx, request, nil))
 	p.resource(ctx, request, &result)
 	if request.SkipRules {
 		return result, nil

@@ -13,6 +13,7 @@
 //
 //   - operatornet turns an operator's resource into clients and servers.
 //   - advertise decides whether brokers can safely advertise a Service each.
+//   - unwatched adds the policies of a running cluster to its state.
 //   - migration shows the cluster as --assume-ambient assumes it.
 //
 // probe tests a real connection.

@@ -4,5 +4,6 @@
 //   - rolefacts describes the Kafka rules of a Role, and the clusters that Roles apply to.
 //   - featurefacts describes whether the plugin's optional features take effect.
 //   - koperatorfacts describes the listeners of a KafkaCluster.
+//   - restfacts describes what protects the REST API of Kafka Connect or a schema registry.
 //   - readiness decides whether a broker lacks a readiness probe, and whether adding one is safe.
 package rules

@@ -283,6 +283,15 @@ delegation := {
 	"overlap": "",
 }
 
+rest_api := {
+	"subject": "rest-api",
+	"rest_resource": "connector",
+	"rest_port": 8083,
+	"rest_protection": "roles",
+	"rest_all_policies": true,
+	"rest_reason": "",
+}
+
 kafka_rule := {
 	"subject": "kafka-rule",
 	"unreadable": "",

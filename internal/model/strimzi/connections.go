@@ -39,12 +39,11 @@ func (m *Model) Targets(from *operated.Group) (all []operated.Target) {
 // operators of strimzi/strimzi-kafka-operator.
 func (m *Model) OperatorTargets(ctx context.Context, around surroundings.Surroundings) []operated.Target {
 	all := slices.Concat(m.brokers(), m.pods(operated.Node, ControlPlanePort), m.pods(operated.Node, AgentPort), m.pods(operated.ZooKeeper, zooKeeperPort))
-	managesConnectors := m.Resource.Root.At("metadata", "annotations", "strimzi.io/use-connector-resources").Text() == "true"
 	for _, g := range m.Groups {
 		switch {
 		case g.Component == operated.CruiseControl:
 			all = append(all, operated.Target{Group: g, Port: cruiseControlPort})
-		case g.Component == MirrorMaker, g.Component == Connect && managesConnectors:
+		case m.managesConnectors(g.Component):
 			all = append(all, operated.Target{Group: g, Port: connectPort})
 		}
 	}

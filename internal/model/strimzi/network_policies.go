@@ -27,16 +27,10 @@ const (
 // Sources: generateNetworkPolicy in KafkaCluster.java, and in ZookeeperCluster.java of release 0.45,
 // of strimzi/strimzi-kafka-operator.
 func (m *Model) NetworkPolicies(ctx context.Context, around surroundings.Surroundings) (all []surroundings.Object) {
-	if len(m.Nodes()) == 0 || slices.ContainsFunc(Operators(ctx, around, m.Object.Namespace), func(o Operator) bool {
-		value, _ := o.variable(policyVariable)
-		return strings.EqualFold(value, "false")
-	}) {
+	if len(m.Nodes()) == 0 || !m.generatesPolicies(ctx, around) {
 		return nil
 	}
-	operator := document.View(selectorOf("podSelector", operated.Text(kindLabel, OperatorLabels[kindLabel])), document.View().WithKey("namespaceSelector"))
-	pods := func(component operated.Component) *document.Node {
-		return document.View(selectorOf("podSelector", operated.Text(NameLabel, m.name(component))))
-	}
+	operator, pods := operatorPeer(), m.peer
 	rules := []*document.Node{
 		ingressRule(ControlPlanePort, pods(operated.Node), operator),
 		ingressRule(ReplicationPort, operator, pods(operated.Node), pods(operated.EntityOperator), pods(Exporter), pods(operated.CruiseControl)),
@@ -52,6 +46,21 @@ func (m *Model) NetworkPolicies(ctx context.Context, around surroundings.Surroun
 			ingressRule(zooKeeperPort, pods(operated.Node), pods(operated.ZooKeeper), pods(operated.EntityOperator), operator)))
 	}
 	return all
+}
+
+func (m *Model) generatesPolicies(ctx context.Context, around surroundings.Surroundings) bool {
+	return !slices.ContainsFunc(Operators(ctx, around, m.Object.Namespace), func(o Operator) bool {
+		value, _ := o.variable(policyVariable)
+		return strings.EqualFold(value, "false")
+	})
+}
+
+func operatorPeer() *document.Node {
+	return document.View(selectorOf("podSelector", operated.Text(kindLabel, OperatorLabels[kindLabel])), document.View().WithKey("namespaceSelector"))
+}
+
+func (m *Model) peer(component operated.Component) *document.Node {
+	return document.View(selectorOf("podSelector", operated.Text(NameLabel, m.name(component))))
 }
 
 func selectorOf(key string, labels ...*document.Node) *document.Node {

@@ -1,0 +1,161 @@
+package restserver
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
+)
+
+// Access holds all that decides the requests to one server.
+type Access struct {
+	// Server is nil if none is visible.
+	Server *Server
+	API    *restapi.API
+	// Grants holds what the visible Roles allow, and may be nil if Hidden is set: then others may exist.
+	Grants *restapi.Grants
+	Hidden error
+	// Unenforced explains why the server's sidecar does not enforce Roles.
+	Unenforced error
+
+	policy  *restapi.Policy
+	running bool
+}
+
+// NewAccess returns an Access without Roles. trustDomain only counts if server is nil. running is true
+// if the server is that of a live cluster.
+func NewAccess(ctx context.Context, server *Server, resource access.Resource, trustDomain string, running bool) *Access {
+	a := &Access{Server: server, API: &restapi.API{Resources: resource.Word() + "s", TrustDomain: trustDomain}, running: running}
+	if server == nil {
+		return a
+	}
+	if a.policy, a.Unenforced = server.Enforced(ctx); a.policy != nil {
+		a.API = &a.policy.API
+	} else {
+		a.API, _ = server.API(ctx) // Unenforced has the obstacle that matters here
+	}
+	return a
+}
+
+// Decision is the answer for one operation.
+type Decision struct {
+	Answer mesh.Answer
+	// By is the permission that allows it. Without one, Because gives the reason.
+	By      *access.Binding
+	Because string
+	// Stale is set if the server's policy and the Roles disagree.
+	Stale error
+}
+
+// Principals returns those that have any permission, sorted.
+func (a *Access) Principals() []string {
+	all := a.API.UnrestrictedPrincipals()
+	if a.Grants != nil {
+		all = append(all, a.Grants.Principals()...)
+	}
+	if a.policy != nil {
+		all = append(all, a.policy.Principals()...)
+	}
+	slices.Sort(all)
+	return slices.DeleteFunc(slices.Compact(all), func(principal string) bool { return principal == access.Everybody })
+}
+
+// Decide answers for a principal, or for access.Everybody. pods are those of the client, or nil if they are unknown.
+func (a *Access) Decide(ctx context.Context, principal string, pods *links.End, need access.Requirement) Decision {
+	declared := a.declared(principal, need)
+	switch {
+	case a.Server == nil, a.Unenforced != nil && declared.Answer == mesh.Yes:
+		return declared
+	case a.Unenforced != nil:
+		return a.withoutRoles(ctx, pods)
+	case pods != nil && pods.Proxy.Meshed() == mesh.No:
+		return Decision{Answer: mesh.No, Because: "the client is not in the mesh, so it has no identity"}
+	}
+	enforced := Decision{Answer: mesh.AnswerOf(a.policy.Allows(principal, need)), Because: "AuthorizationPolicy " + a.policy.Name}
+	switch {
+	case declared.Answer == mesh.Unknown:
+		return enforced
+	case declared.Answer == enforced.Answer:
+		return declared
+	case a.running:
+		enforced.Stale = fmt.Errorf("the AuthorizationPolicy %s of %s is not in line with the Roles; list it in rbacSync.restPolicies, or print it again with sluice companions", a.policy.Name, a.Server.Object)
+		return enforced
+	default: // the controller changes the policy in the cluster, and not in the files
+		declared.Stale = fmt.Errorf("the AuthorizationPolicy %s in the input disagrees with the Roles; unless it is in rbacSync.restPolicies, print it again with sluice companions", a.policy.Name)
+		return declared
+	}
+}
+
+func (a *Access) declared(principal string, need access.Requirement) Decision {
+	if slices.Contains(a.API.UnrestrictedPrincipals(), principal) {
+		return Decision{Answer: mesh.Yes, Because: "the service account of the server or its operator"}
+	}
+	if a.Grants != nil {
+		if by := a.Grants.Allowing(principal, need); by != nil {
+			return Decision{Answer: mesh.Yes, By: by}
+		}
+	}
+	switch err := restapi.CheckName(need.Pattern); {
+	case err != nil:
+		return Decision{Answer: mesh.No, Because: err.Error()}
+	case a.Hidden != nil:
+		return Decision{Answer: mesh.Unknown, Because: a.Hidden.Error()}
+	default:
+		return Decision{Answer: mesh.No, Because: "no Role"}
+	}
+}
+
+// withoutRoles answers for a server that only other policies protect.
+func (a *Access) withoutRoles(ctx context.Context, pods *links.End) Decision {
+	from := pods
+	if pods == nil {
+		from = a.Server.Stranger(true)
+	}
+	switch answer, because := a.Server.Admits(ctx, from); {
+	case answer == mesh.Yes:
+		return Decision{Answer: answer, Because: "no Role is needed, because the API is open"}
+	case answer == mesh.Unknown:
+		return Decision{Answer: answer, Because: because}
+	case pods == nil:
+		return Decision{Answer: mesh.Unknown, Because: "a policy admits only some pods; ask can-i about a workload"}
+	default:
+		return Decision{Answer: answer, Because: "no Role, and a policy blocks the connection"}
+	}
+}
+
+// Callers describes who can run a connector, and so act with the worker's Kafka permissions. It leaves
+// out the worker itself. clients are the visible workloads.
+func (a *Access) Callers(ctx context.Context, clients []*links.Client) (all []string) {
+	if a.Unenforced == nil {
+		for _, principal := range append(a.Principals(), access.Everybody) {
+			if principal != PrincipalOf(a.API, a.Server.End) && (a.policy.RunsConnectors(principal) || !a.running && a.Grants != nil && a.Grants.AllowsAny(principal, access.Write)) {
+				all = append(all, principal)
+			}
+		}
+		return all
+	}
+	switch answer, because := a.Server.Admits(ctx, a.Server.Stranger(true)); answer {
+	case mesh.Yes:
+		all = append(all, "any pod")
+	case mesh.Unknown:
+		all = append(all, "possibly any pod ("+because+")")
+	case mesh.No:
+	}
+	for _, client := range clients {
+		if client.Pod == nil || client.ServesKafka() || client.Object == a.Server.Object {
+			continue
+		}
+		switch answer, _ := a.Server.Admits(ctx, client.End); answer {
+		case mesh.Yes:
+			all = append(all, client.Object.String())
+		case mesh.Unknown:
+			all = append(all, "possibly "+client.Object.String())
+		case mesh.No:
+		}
+	}
+	return all
+}

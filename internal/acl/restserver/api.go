@@ -1,0 +1,107 @@
+package restserver
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// RoleNamespacesAnnotation, on a server's pods, sets restapi.API.RoleNamespaces as a comma-separated list.
+const RoleNamespacesAnnotation = access.RoleGroup + "/role-namespaces"
+
+func accountOf(pods *links.End) string {
+	return pods.Object.Namespace + "/" + topology.ServiceAccount(pods.Pod)
+}
+
+// PrincipalOf returns the principal that pods have on a server if they are in the mesh.
+func PrincipalOf(api *restapi.API, pods *links.End) string {
+	return api.Principal(pods.Object.Namespace, topology.ServiceAccount(pods.Pod))
+}
+
+// API describes the server for a new policy. The error is why it must not get one, in which case the
+// description is incomplete.
+func (s *Server) API(ctx context.Context) (*restapi.API, error) {
+	domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(s.Pod), s.state) // sidecars read the default as the mesh's own
+	api := &restapi.API{
+		Resources: s.Resource.Word() + "s", Ports: s.Ports, BasePaths: s.basePaths, TrustDomain: domain, Unrestricted: []string{accountOf(s.End)},
+		RoleNamespaces: slices.Collect(strings.FieldsSeq(strings.ReplaceAll(s.Pod.At("metadata", "annotations", RoleNamespacesAnnotation).Text(), ",", " "))),
+	}
+	switch err := s.checkSidecar(ctx); {
+	case err != nil:
+		return api, err
+	case s.Object.Namespace == "":
+		return api, errors.New("its namespace is unknown; set --namespace")
+	case s.Object.Namespace == s.state.Mesh(ctx).RootNamespace:
+		return api, errors.New("in the mesh root namespace, a policy would apply to all namespaces; move the server")
+	case s.SharesAccount():
+		return api, errors.New("its own service account must be allowed everything, and is the namespace's default; give it a dedicated one")
+	case s.portsUnknown && len(s.servicePorts(ctx)) == 0:
+		return api, errors.New("its listeners are unknown; add its ConfigMaps or its Service with --context-file")
+	case slices.ContainsFunc(s.Processes, func(p *workload.Process) bool { return p.Owner != nil }):
+		return api, errors.New("an operator creates these pods and may call their API; for Strimzi, pass its resource instead")
+	}
+	if err := s.addOperators(ctx, api); err != nil {
+		return api, err
+	}
+	return api, api.Validate()
+}
+
+// addOperators adds the account of Strimzi's Cluster Operator, if that manages the connectors.
+func (s *Server) addOperators(ctx context.Context, api *restapi.API) error {
+	if s.strimzi == nil || !s.strimzi.Managed {
+		return nil
+	}
+	operators := slices.DeleteFunc(strimzi.Operators(ctx, s.state, s.Object.Namespace), func(o strimzi.Operator) bool { return !o.Manages(s.In.Root, s.Object.Namespace) })
+	if len(operators) == 0 {
+		return errors.New("the Cluster Operator calls its API, under an unknown service account; add the operator's Deployment with --context-file")
+	}
+	for _, operator := range operators {
+		end := links.NewEnd(ctx, operator.Object, operator.Namespace, s.state)
+		if end.Proxy.Meshed() != mesh.Yes {
+			return fmt.Errorf("%s calls its API, and is not known to have an identity in the mesh; give it a sidecar", end.Object)
+		}
+		if !slices.Contains(api.Unrestricted, accountOf(end)) {
+			api.Unrestricted = append(api.Unrestricted, accountOf(end))
+		}
+	}
+	return nil
+}
+
+// Selector returns the labels that select the pods of an operator's resource, and nil for other workloads.
+func (s *Server) Selector() *document.Node {
+	if s.strimzi == nil {
+		return nil
+	}
+	return s.strimzi.Selector
+}
+
+// CutOff describes the visible clients to which a policy would deny every request.
+func (s *Server) CutOff(ctx context.Context, api *restapi.API, grants *restapi.Grants, clients []*links.Client) (all []string) {
+	for _, client := range clients {
+		switch {
+		case client.Object == s.Object || !s.IsUsedBy(ctx, client):
+		case client.Proxy.Meshed() != mesh.Yes:
+			all = append(all, fmt.Sprintf("%s uses this API, and is not known to be in the mesh", client.Object))
+		case !slices.Contains(api.Unrestricted, accountOf(client.End)) &&
+			!grants.AllowsAny(PrincipalOf(api, client.End), s.Resource.Operations()):
+			all = append(all, fmt.Sprintf("%s uses this API, and no Role in the input grants it any %s", client.Object, api.Resources))
+		}
+	}
+	replicas, _ := s.In.Root.At("spec", "replicas").Int()
+	if replicas > 1 && s.strimzi == nil && !slices.ContainsFunc(s.servicePorts(ctx), func(port servicePort) bool { return surroundings.Headless(port.service) }) {
+		all = append(all, "the replicas forward requests to their leader without mTLS, unless a headless Service declares the port")
+	}
+	return all
+}

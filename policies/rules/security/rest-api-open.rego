@@ -1,0 +1,55 @@
+package sluice.security
+
+# METADATA
+# title: Any pod can call the REST API of Kafka Connect or a schema registry
+# description: |
+#   These servers act in Kafka with their own permissions. A caller without any ACL can run a
+#   connector on the worker's topics, read the passwords of other connectors, or delete any subject.
+# custom:
+#   rule: security/rest-api-open
+#   severity: warning
+#   subjects: [rest-api]
+#   modes: [sidecar, ambient, none]
+#   about: [rest_protection]
+#   since: "0.3"
+#   proves: open-access
+#   symptom: |
+#     INFO 127.0.0.6 - - [29/Dec/2026:10:15:02 +0000] "DELETE /connectors/billing.archive HTTP/1.1" 204 0 "-" "curl/7.88.1" 31 (org.apache.kafka.connect.runtime.rest.RestServer)
+#   cause: |
+#     Neither server authenticates its clients by default, and Kafka's ACLs see only the server. No
+#     AuthorizationPolicy or NetworkPolicy keeps a pod of another namespace off the port. The webhook
+#     does not read policies, so only sluice check and sluice audit report this.
+#   fix: |
+#     Grant subjects and connectors in Roles, and apply the AuthorizationPolicy and the EnvoyFilter
+#     that sluice companions prints. Without a sidecar, limit the port with a NetworkPolicy. If the
+#     policy is in other files, pass them with --context-file.
+#   versions: All versions of Kafka Connect, Confluent Schema Registry and Apicurio Registry.
+#   source: https://kafka.apache.org/documentation/#connect_rest
+findings contains {
+	"rule": "security/rest-api-open",
+	"fact": "rest_protection",
+	"message": sprintf("any pod can %s on port %d%s: %s", [rest_harm[input.rest_resource], input.rest_port, rest_unless[input.rest_all_policies], input.rest_reason]),
+} if {
+	input.rest_protection == "none"
+}
+
+findings contains {
+	"rule": "security/rest-api-open",
+	"fact": "rest_protection",
+	"message": sprintf("a client with a Role for a prefix may reach other %ss on port %d: %s", [input.rest_resource, input.rest_port, input.rest_reason]),
+} if {
+	input.rest_protection == "partial"
+}
+
+findings contains {
+	"rule": "security/rest-api-open",
+	"fact": "rest_protection",
+	"severity": "info",
+	"message": sprintf("it is unknown whether any pod can %s on port %d: %s", [rest_harm[input.rest_resource], input.rest_port, input.rest_reason]),
+} if {
+	input.rest_protection == "unknown"
+}
+
+rest_harm := {"connector": "run connectors with this worker's Kafka permissions", "subject": "change or delete any subject"}
+
+rest_unless := {true: "", false: ", unless a policy in other files prevents it"}
