@@ -25,6 +25,9 @@ func (f *liveObjects) rbacSync() any {
 	if values["removalDelay"] == nil {
 		values["removalDelay"] = defaultRemovalDelay
 	}
+	if values["restPolicies"] == nil {
+		values["restPolicies"] = []any{}
+	}
 	values["auditLog"] = values["auditLog"] == true
 	// The config file has the defaults filled in, and paths instead of Secrets.
 	if text, ok := deployment.at("metadata", "annotations", "sluice.dev/chart-values").(string); ok {

@@ -115,6 +115,8 @@ rbacSync:
   enabled: false
   # -- The Kafka clusters, such as `[{namespace: kafka, name: events, bootstrap: "events.kafka:9092"}]`. The default is one for each of `identity.namespaces`. `name` defaults to the namespace, and `bootstrap` to its Services on `settings.identity.ports`. `principalName` repeats the brokers' `sluice.identity.principal.name`. `secret` names a Secret in Sluice's namespace with `client.properties` for TLS or SASL, mounted at `/kafka/NAME`.
   clusters: []
+  # -- The AuthorizationPolicies from `sluice companions` that the controller [keeps in line with the Roles](rest-apis.md), such as `[{namespace: kafka, name: connect-rest-api}]`. It can change no other. The namespaces must exist. With several Kafka clusters, `cluster` names the one whose Roles apply.
+  restPolicies: []
   # -- Report the changes in Events, logs and metrics without making them.
   shadow: false
   # -- Write a JSON line for each grant and revocation to the controller's standard output, as part of [the audit log](audit-log.md).

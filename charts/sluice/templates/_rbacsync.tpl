@@ -35,11 +35,27 @@ clusters:
 {{- end }}
 {{- end }}
 
+{{- /* The controller would exit on these errors, and then revoke nothing. */ -}}
+{{- define "sluice.rbacSync.checkPolicies" -}}
+{{- $clusters := dict }}
+{{- range (include "sluice.rbacSync.clusters" . | fromYaml).clusters }}{{ $_ := set $clusters (or .name .namespace) true }}{{ end }}
+{{- $seen := dict }}
+{{- range .Values.rbacSync.restPolicies }}
+  {{- $name := printf "%s/%s" .namespace .name }}
+  {{- if hasKey $seen $name }}{{ fail (printf "rbacSync.restPolicies: %s is listed twice; remove one" $name) }}{{ end }}
+  {{- $_ := set $seen $name true }}
+  {{- if and (or .cluster (gt (len $clusters) 1)) (not (hasKey $clusters (or .cluster ""))) }}
+    {{- fail (printf "rbacSync.restPolicies: set the cluster of %s to the name of the Kafka cluster whose Roles apply" $name) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{- /* The controller's config file. */ -}}
 {{- define "sluice.rbacSync.config" -}}
-{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" "removalDelay" "auditLog" }}
+{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" "removalDelay" "auditLog" "restPolicies" }}
 {{- /* The controller of an earlier release rejects these keys, and its image may be pinned. */}}
 {{- if .Values.rbacSync.auditLog }}{{ $config = set $config "auditLog" true }}{{ end }}
+{{- with .Values.rbacSync.restPolicies }}{{ $config = set $config "restPolicies" . }}{{ include "sluice.rbacSync.checkPolicies" $ }}{{ end }}
 {{- with .Values.rbacSync.removalDelay }}{{ if ne . "10s" }}{{ $config = set $config "removalDelay" . }}{{ end }}{{ end }}
 {{- $config = set $config "clusters" (include "sluice.rbacSync.clusters" . | fromYaml).clusters }}
 {{- $config = set $config "rootNamespace" .Values.settings.mesh.rootNamespace }}

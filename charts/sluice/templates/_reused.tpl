@@ -18,6 +18,7 @@ Only Helm reads this file.
 {{- /* A copy of the defaults in values.yaml, which templates cannot read. test/chart compares the two. */ -}}
 {{- define "sluice.reused.rbacSync" -}}
 clusters: []
+restPolicies: []
 shadow: false
 auditLog: false
 adopt: false

@@ -112,6 +112,41 @@ subjects:
   - kind: ServiceAccount
     name: {{ $name }}
     namespace: {{ .Release.Namespace }}
+{{- $policies := dict }}
+{{- range .Values.rbacSync.restPolicies }}{{ $_ := set $policies .namespace (append (or (get $policies .namespace) list) .name) }}{{ end }}
+{{- range $namespace, $names := $policies }}
+---
+# The controller's permissions in a namespace of rbacSync.restPolicies.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $name }}-policies
+  namespace: {{ $namespace | quote }}
+  labels:
+    {{- include "sluice.labels" $ | nindent 4 }}
+rules:
+  # get and patch keep the rules of the listed policies in line with the Roles.
+  - apiGroups: [security.istio.io]
+    resources: [authorizationpolicies]
+    resourceNames: {{ toJson $names }}
+    verbs: [get, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $name }}-policies
+  namespace: {{ $namespace | quote }}
+  labels:
+    {{- include "sluice.labels" $ | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: {{ $name }}-policies
+subjects:
+  - kind: ServiceAccount
+    name: {{ $name }}
+    namespace: {{ $.Release.Namespace }}
+{{- end }}
 ---
 # Lets namespace administrators write Roles for Kafka. A ClusterRole grants nothing in Kafka.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -124,6 +159,6 @@ metadata:
 rules:
   # The API server only accepts a Role from an author who holds its verbs, which may be "*".
   - apiGroups: [kafka.sluice.dev]
-    resources: [topics, groups, transactionalids]
+    resources: [topics, groups, transactionalids, subjects, connectors]
     verbs: ["*"]
 {{- end }}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 )
 
@@ -69,19 +70,20 @@ func (l *auditLog) write(event *auditEvent) {
 // observe updates the ledger from the ACLs that Kafka has, and logs the changes.
 func (r *reconciler) observe(exists map[access.Binding]bool) {
 	granted, revoked := r.ledger.observe(exists, r.owner)
+	r.logChanges("revoke", revoked, r.ledger.origins)
+	r.logChanges("grant", granted, r.ledger.origins)
+}
+
+func (r *reconciler) logChanges(name string, permissions []access.Binding, origins map[access.Binding][]*kafkaroles.Object) {
 	if r.audit == nil {
 		return
 	}
-	log := func(name string, acls []access.Binding) {
-		for _, b := range acls {
-			event := newAuditEvent(name)
-			event.Fields, event.Cluster, event.Bindings = new(teamstatus.FieldsOf(b)), r.cluster.Name, []string{}
-			for _, origin := range r.ledger.origins[b] {
-				event.Bindings = append(event.Bindings, origin.String())
-			}
-			r.audit.add(event)
+	for _, b := range permissions {
+		event := newAuditEvent(name)
+		event.Fields, event.Cluster, event.Bindings = new(teamstatus.FieldsOf(b)), r.cluster.Name, []string{}
+		for _, origin := range origins[b] {
+			event.Bindings = append(event.Bindings, origin.String())
 		}
+		r.audit.add(event)
 	}
-	log("revoke", revoked)
-	log("grant", granted)
 }

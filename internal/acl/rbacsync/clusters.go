@@ -11,7 +11,7 @@ func fit(outcome *kafkaroles.Outcome) int {
 	switch {
 	case len(outcome.Requests) == 0 && !slices.ContainsFunc(outcome.Problems, func(p *kafkaroles.Problem) bool { return p.Reason == kafkaroles.NotDelegated }):
 		return 2
-	case len(outcome.Requests)+len(outcome.ACLs) > 0:
+	case len(outcome.Requests)+len(outcome.ACLs)+len(outcome.REST) > 0:
 		return 1
 	default:
 		return 0
@@ -29,7 +29,7 @@ func assign(results map[string]*kafkaroles.Result) {
 	}
 	for _, result := range results {
 		result.Outcomes = slices.DeleteFunc(result.Outcomes, func(outcome *kafkaroles.Outcome) bool {
-			return len(outcome.ACLs) == 0 && fit(outcome) < best[outcome.Object]
+			return len(outcome.ACLs)+len(outcome.REST) == 0 && fit(outcome) < best[outcome.Object]
 		})
 	}
 }

@@ -48,6 +48,8 @@ type Config struct {
 	Interval string `json:"interval"`
 	// RemovalDelay is how long an ACL stays after it is no longer declared, such as 10s.
 	RemovalDelay string `json:"removalDelay"`
+	// RESTPolicies are the only AuthorizationPolicies that the controller reads and writes.
+	RESTPolicies []RESTPolicy `json:"restPolicies"`
 	// TrustDomain defaults to that of the mesh config in RootNamespace.
 	TrustDomain   string `json:"trustDomain"`
 	RootNamespace string `json:"rootNamespace"`
@@ -70,6 +72,16 @@ type Cluster struct {
 	// CommandConfig is the path of a file with Kafka client properties.
 	CommandConfig string `json:"commandConfig"`
 }
+
+// RESTPolicy names the AuthorizationPolicy of a Connect cluster or a registry.
+type RESTPolicy struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	// Cluster is the name of the Kafka cluster whose Roles it enforces. It is only needed if there are several.
+	Cluster string `json:"cluster"`
+}
+
+func (p RESTPolicy) String() string { return "AuthorizationPolicy " + p.Namespace + "/" + p.Name }
 
 // maxInterval is half the age at which the alert on stale ACLs fires.
 const maxInterval = 5 * time.Minute
@@ -108,5 +120,26 @@ func ParseConfig(text []byte) (c Config, err error) {
 		}
 		names[cluster.Name] = true
 	}
-	return c, errors.Join(problems...)
+	return c, errors.Join(append(problems, c.checkPolicies(names))...)
+}
+
+// checkPolicies fills in the cluster of each policy. clusters holds the valid names.
+func (c *Config) checkPolicies(clusters map[string]bool) error {
+	seen := map[string]bool{}
+	for i := range c.RESTPolicies {
+		p := &c.RESTPolicies[i]
+		if p.Cluster == "" && len(c.Clusters) == 1 {
+			p.Cluster = c.Clusters[0].Name
+		}
+		switch invalid := append(validation.IsDNS1123Label(p.Namespace), validation.IsDNS1123Subdomain(p.Name)...); {
+		case len(invalid) > 0:
+			return fmt.Errorf("restPolicies[%d] has an invalid namespace or name: %s", i, strings.Join(invalid, "; "))
+		case !clusters[p.Cluster]:
+			return fmt.Errorf("restPolicies[%d]: set cluster to the name of the Kafka cluster whose Roles apply", i)
+		case seen[p.String()]:
+			return fmt.Errorf("restPolicies[%d]: %s is listed twice; remove one", i, p)
+		}
+		seen[p.String()] = true
+	}
+	return nil
 }

@@ -12,23 +12,25 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 )
 
 // Event reasons, in addition to those of kafkaroles.
 const (
-	reasonApplied    = "Applied"
-	reasonRevoked    = "Revoked"
-	reasonShadow     = "Shadow"
-	reasonNotApplied = "NotApplied"
-	reasonRejected   = "RejectedByKafka"
-	reasonUnreadable = "BreaksUserOperator"
-	reasonWouldClose = "WouldCloseResource"
-	reasonStrimzi    = "ManagedByStrimzi"
-	reasonNotOwned   = "NotOwned"
-	reasonDenied     = "Denied"
-	reasonOtherACL   = "AlsoAllowed"
-	reasonRequested  = "AccessRequested"
+	reasonApplied     = "Applied"
+	reasonRevoked     = "Revoked"
+	reasonShadow      = "Shadow"
+	reasonNotApplied  = "NotApplied"
+	reasonRejected    = "RejectedByKafka"
+	reasonUnreadable  = "BreaksUserOperator"
+	reasonWouldClose  = "WouldCloseResource"
+	reasonStrimzi     = "ManagedByStrimzi"
+	reasonNotOwned    = "NotOwned"
+	reasonDenied      = "Denied"
+	reasonOtherACL    = "AlsoAllowed"
+	reasonRequested   = "AccessRequested"
+	reasonNotEnforced = "NotEnforced"
 )
 
 // repeatWarnings is shorter than the hour for which the API server keeps Events.
@@ -62,10 +64,10 @@ func (r *reconciler) report(s *state, e *effects, failed error) {
 	next, warned := make(map[string]reported, len(s.Outcomes)), 0
 	for _, outcome := range s.Outcomes {
 		last, notices := r.reported[outcome.Object.UID], problemsOf(outcome)
-		now := reported{declared: fingerprint(outcome.ACLs, approved(outcome), notices), at: time.Now(), acls: outcome.ACLs}
+		now := reported{declared: fingerprint(outcome.ACLs, outcome.REST, approved(outcome), notices), at: time.Now(), acls: outcome.ACLs}
 		switch {
 		case failed == nil:
-			now.effects = e.of(outcome)
+			now.effects = append(e.of(outcome), r.policies.notices(outcome, r.options.Shadow)...)
 			now.notices = fingerprint(notices, now.effects)
 		case now.declared == last.declared: // an outage changes nothing for it
 			next[outcome.Object.UID] = last
@@ -175,7 +177,7 @@ func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
 			notices = addNotice(notices, n)
 		}
 	}
-	for _, b := range approved(outcome) {
+	for _, b := range slices.DeleteFunc(approved(outcome), restapi.Is) {
 		if kafkaroles.Allows(e.after.WithPartitionACLs(), b) {
 			applied = append(applied, b)
 		} else if n, ok := e.caveat(b); ok && n.reason == reasonDenied {

@@ -38,13 +38,16 @@ type reconciler struct {
 	options *Options
 	cluster Cluster
 	// reader is not cached.
-	reader  client.Reader
-	mapper  meta.RESTMapper
-	metrics *Metrics
-	log     *slog.Logger
-	events  *eventWriter
-	publish func(rbacstatus.Cluster)
-	teams   statusWriter
+	reader client.Reader
+	// writer only patches the policies.
+	writer   client.Writer
+	policies restPolicies
+	mapper   meta.RESTMapper
+	metrics  *Metrics
+	log      *slog.Logger
+	events   *eventWriter
+	publish  func(rbacstatus.Cluster)
+	teams    statusWriter
 	// audit is nil unless the audit log is on.
 	audit *auditLog
 	// clusterIDs maps the ID of each Kafka cluster to the name under which it is reconciled.
@@ -76,6 +79,8 @@ type reconciler struct {
 // state is what a round has found.
 type state struct {
 	*kafkaroles.Result
+	objects  *kafkaroles.Objects
+	target   kafkaroles.Target
 	bindings []*kafkaroles.Binding
 	// alsoFor lists the other Kafka clusters that an object is for.
 	alsoFor map[*kafkaroles.Object][]string
@@ -127,7 +132,7 @@ func (r *reconciler) round(ctx context.Context) (next time.Time, err error) {
 		r.finish(err, false)
 		return next, err
 	}
-	failure := errors.Join(s.unnamed, s.plan.Failure())
+	failure := errors.Join(s.unnamed, s.plan.Failure(), r.policies.failure())
 	if failure != nil {
 		r.log.Error("the ACLs differ from the Roles", "error", failure)
 	}
@@ -135,7 +140,7 @@ func (r *reconciler) round(ctx context.Context) (next time.Time, err error) {
 	if len(s.plan.Backlog) > 0 {
 		return time.Now().Add(firstRetry), nil
 	}
-	return r.removals.next(s.plan.Waiting, time.Now().Add(r.options.interval)), nil
+	return r.removals.next(s.plan.Waiting, r.policies.next(time.Now().Add(r.options.interval))), nil
 }
 
 // finish records the result of a round. complete is false if due changes are left for the next.
@@ -156,8 +161,8 @@ func (r *reconciler) reconcile(ctx context.Context) (*state, error) {
 	current, unavailable := r.readACLs(ctx)
 	if unavailable != nil {
 		r.disconnect()
-		// The lists are expensive, and now only serve to tell a changed binding that it has to wait.
-		if r.unchanged.Load() || time.Since(r.listed) < outageListGap {
+		// The lists are expensive, and now only serve the policies, and to tell a changed binding that it has to wait.
+		if r.unchanged.Load() && r.policies.settled() || time.Since(r.listed) < outageListGap {
 			return nil, unavailable
 		}
 	}
@@ -168,6 +173,7 @@ func (r *reconciler) reconcile(ctx context.Context) (*state, error) {
 		r.unchanged.Store(false)
 		return nil, errors.Join(unavailable, err)
 	}
+	r.syncPolicies(ctx, s.objects, s.target)
 	s.current, s.exists = current, setOf(current)
 	r.ledger.declare(s)
 	if r.removals.forget(s); unavailable != nil {
@@ -220,6 +226,7 @@ func (r *reconciler) declared(ctx context.Context) (*state, error) {
 	s.Result = objects.Resolve(target)
 	s.declared = setOf(s.ACLs())
 	s.compareWith(objects, r.cluster.Name, &r.options.Config, trustDomain)
+	s.objects, s.target = objects, target
 	return s, nil
 }
 

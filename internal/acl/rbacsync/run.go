@@ -105,7 +105,7 @@ func setUp(m manager.Manager, options *Options, metrics *Metrics) error {
 		clusters[cluster.Name] = &reconciler{
 			options: options, cluster: cluster, reader: m.GetAPIReader(), mapper: m.GetRESTMapper(), metrics: metrics,
 			log: options.Logger.With("kafka", cluster.Name), events: events, publish: status.Record, clusterIDs: seen, removals: removals{},
-			teams: teams, audit: audit,
+			teams: teams, audit: audit, writer: m.GetClient(), policies: newRESTPolicies(&options.Config, cluster.Name),
 		}
 		all = append(all, reconcile.Request{NamespacedName: client.ObjectKey{Name: cluster.Name}})
 	}

@@ -75,6 +75,11 @@ func (r *reconciler) publishTeams(s *state, e *effects) {
 			}
 		}
 	}
+	for _, origins := range r.policies.revoking {
+		for _, namespace := range namespacesOf(origins) {
+			t.of(namespace).Revoking++
+		}
+	}
 	maps.DeleteFunc(t.entries, func(namespace string, _ *teamstatus.Cluster) bool {
 		return len(validation.IsDNS1123Label(namespace)) > 0
 	})
@@ -140,7 +145,7 @@ func bindingStatus(outcome *kafkaroles.Outcome, effects []notice) teamstatus.Bin
 		case reasonOtherACL: // the note quotes an ACL that is not the team's
 			n.note = "another ACL allows this too, and stays when the binding is deleted"
 		case reasonNotApplied: // and so may this one
-			pending, n.note = true, "Kafka does not have its ACLs yet, and the controller keeps trying; see the binding's Events"
+			pending, n.note = true, "it is not in force yet, and the controller keeps trying; see the binding's Events"
 		case reasonShadow:
 			pending = true
 		case reasonNotOwned:

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
 // ACL is an access.Binding whose JSON form is that of Fields.
@@ -41,9 +42,16 @@ func (a *ACL) UnmarshalJSON(text []byte) error {
 	if err := json.Unmarshal(text, &f); err != nil {
 		return err
 	}
+	resource, isREST := restapi.Named(f.ResourceType)
+	if isREST { // in a request. Kafka's parser does not know these types
+		f.ResourceType = access.Group.String()
+	}
 	b, err := access.BindingText{
 		Principal: f.Principal, Host: f.Host, Resource: f.ResourceType, Name: f.ResourceName, Pattern: f.PatternType, Operation: f.Operation, Permission: f.Permission,
 	}.Parse()
+	if isREST {
+		b.Resource = resource
+	}
 	*a = ACL(b)
 	return err
 }
