@@ -10,6 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/acl/restserver"
+	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
@@ -21,7 +23,7 @@ import (
 )
 
 func companionsCommand(a *app.App) *cobra.Command {
-	var output, expose string
+	var output, expose, cluster string
 	var allClients, acrossNetworks bool
 	var remote remoteObjects
 	command := &cobra.Command{
@@ -44,6 +46,12 @@ A Strimzi Kafka resource gets the first two and the AuthorizationPolicy. Ports
 9090, 9091 and 8443 are left open unless the Cluster Operator is in the
 manifests and has a sidecar. If Strimzi does not authenticate these ports, no
 PeerAuthentication is generated until then.
+
+Kafka Connect and schema registries get the objects that make their sidecars
+enforce the Roles in the manifests and context files.
+
+  AuthorizationPolicy  denies each REST request that no Role allows
+  EnvoyFilter          marks encoded slashes and other ambiguous paths
 
 With --expose HOST, or for pods annotated with sluice.dev/expose: HOST, the
 output also includes the objects for external access. Clients outside the mesh
@@ -111,7 +119,7 @@ Exit codes:
 				}
 				files.Expose = &to
 			}
-			return writeCompanions(ctx, a, arguments, output, files, remote)
+			return writeCompanions(ctx, a, arguments, output, cluster, files, remote)
 		}),
 	}
 	a.ReviewFlags(command)
@@ -119,6 +127,7 @@ Exit codes:
 	a.EnvironmentFlags(command)
 	outputFileFlag(command, &output)
 	command.Flags().BoolVar(&allClients, "all-clients", false, "assume the manifests include every client, and enforce the client policy instead of a dry run")
+	command.Flags().StringVar(&cluster, "cluster", "", "`NAMESPACE/NAME` of the Kafka cluster whose Roles apply to Connect and registries (default: the one that each connects to)")
 	command.Flags().StringVar(&expose, "expose", "", "`HOST` or HOST:PORT of a gateway; generate the objects that expose each broker as POD.HOST")
 	command.Flags().BoolVar(&acrossNetworks, "across-networks", false, "generate a Service for each broker, for clients on other Istio networks")
 	command.Flags().StringVar(&remote.file, "remote-file", "", "with --across-networks, write the objects for the clients' cluster to a new `FILE`")
@@ -165,7 +174,7 @@ func joinObjects(objects []generatedObject) []byte {
 	return bytes.Join(texts, []byte("---\n"))
 }
 
-func writeCompanions(ctx context.Context, a *app.App, arguments []string, output string, files *pipeline.Files, remote remoteObjects) error {
+func writeCompanions(ctx context.Context, a *app.App, arguments []string, output, cluster string, files *pipeline.Files, remote remoteObjects) error {
 	inputs, err := a.Deployment(ctx, arguments)
 	if err != nil {
 		return err
@@ -184,8 +193,9 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	all.files.Described, all.files.Clients = review.Described, clients
 	unchanged := newImpact(a, inputs, pipeline.Whole)
 	all.gap = unread.First(review.Unread(), (*unread.Scope).MayHideClients)
+	withRoles := restserver.WithRoles(ctx, aclinput.RESTRoles(ctx, a, review, inputs, cluster))
 	for _, in := range inputs {
-		failed, err := all.input(ctx, review, in)
+		failed, err := all.input(withRoles, review, in)
 		if err != nil {
 			return err
 		}

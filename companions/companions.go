@@ -113,7 +113,8 @@ type generator struct {
 // a reason.
 func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
 	s := &generator{workload: w, inputs: inputs, administrators: administratorsOf(inputs, w.Object.Namespace)}
-	if !s.applicable() {
+	s.selectPods()
+	if s.restAPI(ctx) && !s.serves() || !s.applicable() {
 		return s.Companions
 	}
 	s.budget(ctx)
@@ -192,8 +193,8 @@ func (s *generator) services() {
 	}
 }
 
-// applicable determines the pod selector and reports whether the workload gets companions at all.
-func (s *generator) applicable() bool {
+// selectPods determines the pod selector.
+func (s *generator) selectPods() {
 	w := s.workload
 	root := w.Root
 	s.selector = root.At("spec", "selector")
@@ -204,9 +205,18 @@ func (s *generator) applicable() bool {
 	if len(s.labels.Entries()) == 0 {
 		s.labels = w.Pod.At("metadata", "labels")
 	}
+}
+
+func (s *generator) serves() bool {
+	return slices.ContainsFunc(s.workload.Processes, func(p *workload.Process) bool { return p.Role.Serves() })
+}
+
+// applicable reports whether the workload gets the companions of Kafka and ZooKeeper.
+func (s *generator) applicable() bool {
+	w, root := s.workload, s.workload.Root
 	operated := slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Owner != nil })
 	switch {
-	case !slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Role.Serves() }):
+	case !s.serves():
 		s.omit(verdict.CompanionNoServer, root, "skipped: the pods do not run brokers, controllers or ZooKeeper")
 	case operated && strimzi.ClusterOf(w.Pod) != "":
 		s.omit(verdict.CompanionOperator, root, "skipped: Strimzi creates these pods; pass the Kafka resource %s and its KafkaNodePools instead", strimzi.ClusterOf(w.Pod))

@@ -16,6 +16,9 @@ import (
 // OfResource returns the companions of an operator's resource: the mesh policies of a Kafka
 // cluster, and the routes for external clients if they are requested.
 func OfResource(ctx context.Context, resource *operators.Resource, object verdict.Object, inputs Inputs) Companions {
+	if s := (&generator{workload: &workload.Workload{Object: object, Root: resource.Root}, inputs: inputs}); s.restAPI(ctx) {
+		return s.Companions
+	}
 	policies, routes := policiesOf(ctx, resource, object, inputs), routesOf(ctx, resource, object, inputs)
 	return Companions{append(policies.Missing, routes.Missing...), append(policies.Left, routes.Left...), policies.Withheld}
 }

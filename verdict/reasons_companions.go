@@ -325,6 +325,21 @@ var companionReasons = []Reason{
 		Do:    "Include the Service's manifest, or declare the container's ports.",
 	},
 	{
+		Code: "companions/rest-policy", Outcome: OutcomeCompanion,
+		Title: "Roles for the REST API of Connect or a registry",
+		Why: "Any client of these APIs can run a connector with the worker's Kafka permissions, or delete a subject. The AuthorizationPolicy " +
+			"denies each request that no Role allows, and the EnvoyFilter marks the paths that a server could read in another way than the policy.",
+		Do: "Apply both objects. Remove the annotation istio.io/dry-run once the sidecar logs no denial of a legitimate client. " +
+			"List the policy in rbacSync.restPolicies, or print it again whenever a Role changes.",
+	},
+	{
+		Code: "companions/rest-policy-skipped", Outcome: OutcomeCompanion,
+		Title: "Roles cannot be enforced on this REST API",
+		Why: "The policy needs a sidecar that sees HTTP paths, the service accounts of the server and its operator, and all Roles of its Kafka cluster. " +
+			"Without one of them it would deny legitimate requests, or none.",
+		Do: "Make the change that the message describes, and run sluice companions again.",
+	},
+	{
 		Code: CompanionRootNamespace, Outcome: OutcomeCompanion,
 		Title: "The pods are in Istio's root namespace",
 		Why: "Objects in the root namespace apply to the whole mesh. Istio ignores a PeerAuthentication with a selector " +

@@ -117,6 +117,7 @@ func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
 	case len(wanted.Bindings) == 0 && !o.allowEmpty:
 		return errors.New("nothing was changed, because the files have no ACLs; if that is intended, pass --allow-empty")
 	}
+	o.warnOfREST(wanted)
 	return o.apply(ctx, wanted)
 }
 

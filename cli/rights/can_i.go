@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 )
@@ -17,7 +18,6 @@ import (
 type canIOptions struct {
 	questionOptions
 	principal, as, host string
-	to                  app.Address
 	output              string
 	list                bool
 	// client is the object that --as names, and account its service account if that gives its principal.
@@ -43,6 +43,9 @@ Kafka operation such as read, write or alter-configs. RESOURCE is topic, group,
 transactional-id, delegation-token, user or cluster. "run" checks what the
 configuration of a workload or a properties file requires.
 
+RESOURCE may also be subject or connector. The answer is then that of the
+sidecar of a schema registry or Kafka Connect; --to selects one of several.
+
 Name the client with --as deploy/NAME, sa/NAME, kafkauser/NAME or another
 KIND/NAME, or with --principal.
 
@@ -65,6 +68,9 @@ Exit codes:
 
   # List all permissions of a principal
   sluice can-i --list --principal User:CN=checkout
+
+  # Check whether it can create or change a connector
+  sluice can-i write connector shop.archive --as deploy/checkout -n shop
 
   # Check all that a Kafka Connect worker needs
   sluice can-i run kafkaconnect/archive -n kafka`,
@@ -107,8 +113,9 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) (err error) {
 			return fmt.Errorf("--host: %w", err)
 		}
 	}
+	isREST := restapi.Asked(request) != 0
 	switch {
-	case q.principal == "" && q.as == "" && q.brokers.given() && !q.list:
+	case q.principal == "" && q.as == "" && q.brokers.given() && !q.list && !isREST:
 		result, err := q.queryBroker(ctx, request.Needs)
 		if err != nil {
 			return err
@@ -118,6 +125,9 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) (err error) {
 		return errNoClient
 	}
 	ctx = withFallback(ctx, &q.connection, q.Namespace, q.client.Namespace)
+	if isREST {
+		return q.answerREST(ctx, request)
+	}
 	all, err := q.loadFor(ctx)
 	if err != nil {
 		return err

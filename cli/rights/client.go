@@ -25,7 +25,7 @@ func (q *canIOptions) identityFlags(command *cobra.Command) {
 	flags := command.Flags()
 	flags.StringVar(&q.principal, "principal", "", "the client's Kafka `PRINCIPAL`, such as User:CN=checkout")
 	flags.StringVar(&q.as, "as", "", "the client as `KIND/NAME`, or NAMESPACE/ACCOUNT")
-	flags.Var(&q.to, "to", "broker `HOST:PORT`, if the principal for --as depends on the listener")
+	flags.Var(&q.to, "to", "`HOST:PORT` of the listener or REST API, if the answer depends on it")
 	flags.Lookup("namespace").Usage = "`NAMESPACE` of the client, and of objects without one"
 	_ = command.RegisterFlagCompletionFunc("principal", cobra.NoFileCompletions)
 }
@@ -84,6 +84,14 @@ func (q *canIOptions) workloads() (all []objectref.Ref) {
 		}
 	}
 	return all
+}
+
+// workloadsOrAccount is like workloads. A service account's workloads show which cluster or server is meant.
+func (q *canIOptions) workloadsOrAccount() []objectref.Ref {
+	if q.client.IsAccount() {
+		return append(q.workloads(), q.client)
+	}
+	return q.workloads()
 }
 
 // pin narrows the references to what an inventory shows. preferred is the kubeconfig's namespace if
@@ -180,7 +188,11 @@ func noPodsError(inv *inventory.Inventory, wanted objectref.Ref) error {
 // clusterOfClient returns the workloads or the resource of the one cluster that the client of --as
 // connects to. It returns nil if there is no such cluster, or no other.
 func (q *canIOptions) clusterOfClient(inv *inventory.Inventory) []pods.ClusterName {
-	var clients []*pipeline.Client
+	return inv.ClusterOf(q.clients(inv), links.Address(q.to))
+}
+
+// clients returns the workload of --as, or those of its service account.
+func (q *canIOptions) clients(inv *inventory.Inventory) (clients []*pipeline.Client) {
 	if q.client.IsAccount() && q.client.Namespace != "" {
 		clients = slices.DeleteFunc(slices.Concat(inv.Clients, inv.Others), func(client *pipeline.Client) bool {
 			return !q.client.Matches(objectref.AccountOf(client.Account()))
@@ -188,7 +200,7 @@ func (q *canIOptions) clusterOfClient(inv *inventory.Inventory) []pods.ClusterNa
 	} else if client, err := find(inv, q.client); err == nil && q.client.IsWorkload() { // resolvePrincipal reports the error
 		clients = append(clients, client)
 	}
-	return inv.ClusterOf(clients, links.Address(q.to))
+	return clients
 }
 
 var errNoClient = errors.New("specify the client with either --principal or --as")

@@ -80,6 +80,7 @@ Exit codes:
 			if err != nil {
 				return err
 			}
+			w.warnOfREST(all)
 			return w.write(all.Index().Bindings())
 		}),
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -61,6 +62,9 @@ func (r *diffOptions) compare(before, after *inventory.Set, asJSON bool) error {
 	}
 	unknown = append(unknown, r.alignSupport(before, after)...)
 	changes := r.changes(before.Index(), after.Index())
+	if before.Declared && after.Declared { // a listing cannot have these
+		changes = append(changes, r.changes(restapi.Index(before.REST), restapi.Index(after.REST))...)
+	}
 	settings := changedSettings(before, after)
 	if len(changes)+len(settings) == 0 && len(unknown) > 0 {
 		return errors.Join(append(inventory.Limited(unknown), errors.New("the ACLs that could be read give the same permissions, but other differences cannot be ruled out"))...)

@@ -15,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/topology"
@@ -25,6 +26,8 @@ import (
 type grantOptions struct {
 	canIOptions
 	roleNamespace, request string
+	// component is the value of --for.
+	component string
 }
 
 func aclGrant(a *app.App) *cobra.Command {
@@ -43,6 +46,11 @@ CLIENT is KIND/NAME, such as deploy/checkout or sa/checkout.
 Both objects go in Kafka's namespace. Sluice finds that and the client's service
 account in the cluster, or in the manifests of -f and -k. It needs neither with
 --as sa/NAME, -n and --cluster NAMESPACE/NAME.
+
+With --for, it derives the permissions from a workload's config: the internal
+topics, groups and transactional IDs of a Kafka Connect worker, a schema
+registry, MirrorMaker or a Streams application. Add the topics of connectors and
+streams with --consume, --produce and --group.
 
 With --request, it prints the objects that approve another team's request for a
 name of namespace -n. "sluice acl status" lists those requests.
@@ -65,6 +73,10 @@ Exit codes:
   sluice acl grant produce shop.orders --as sa/till -n shop \
     --cluster kafka/events --role-namespace shop
 
+  # Let a Connect worker start, and run a sink on one topic
+  sluice acl grant --for deploy/connect -n kafka \
+    --consume orders --group connect-archive
+
   # Approve a request
   sluice acl grant --request billing/5d41402abc4b2a76b9719d91 -n shop`,
 		ValidArgsFunction:     g.completeQuestion,
@@ -86,6 +98,7 @@ Exit codes:
 	flags := command.Flags()
 	flags.StringVar(&g.roleNamespace, "role-namespace", "", "`NAMESPACE` for both objects, to grant its delegated names or request others (default: Kafka's)")
 	flags.StringVar(&g.ClusterLabel, "cluster-label", "", "limit the binding to the Kafka cluster with this `NAME` in rbacSync.clusters (default: only if needed)")
+	flags.StringVar(&g.component, "for", "", "grant what `WORKLOAD` itself needs: Kafka Connect, a registry, MirrorMaker or a Streams application")
 	flags.StringVar(&g.request, "request", "", "approve the request with this `ID` from sluice acl status")
 	app.Choose(command, &g.output, "output", "o", "output format: `yaml|json`", "yaml", "json")
 	return command
@@ -96,6 +109,12 @@ var errNoKafkaNamespace = errors.New("cannot determine Kafka's namespace, where 
 func (g *grantOptions) run(ctx context.Context, arguments []string) error {
 	if g.request != "" {
 		return g.approve(ctx)
+	}
+	if g.firstStart = g.component != ""; g.firstStart {
+		if len(arguments) > 0 {
+			return errors.New("--for derives the permissions from the workload's config, so it takes no verb; add topics with --consume and --produce")
+		}
+		arguments = []string{run, g.component}
 	}
 	request, err := g.parseQuestion(arguments)
 	if err != nil {
@@ -108,11 +127,22 @@ func (g *grantOptions) run(ctx context.Context, arguments []string) error {
 		return errNoClient
 	}
 	ctx = withFallback(ctx, &g.connection, g.roleNamespace, g.Namespace, g.client.Namespace)
+	resource := restapi.Asked(request)
+	if resource != 0 {
+		g.ClientsCluster = func(inv *inventory.Inventory) []pods.ClusterName {
+			return clusterOfServers(inv, g.restServers(ctx, inv, resource, g.clients(inv)), g.clients(inv))
+		}
+	}
 	all, err := g.loadAny(ctx)
 	if err != nil {
 		return err
 	}
-	principal, err := g.grantee(all)
+	principal := g.principal
+	if resource == 0 {
+		principal, err = g.grantee(all)
+	} else if principal == "" {
+		_, err = g.restClient(all)
+	}
 	if err != nil {
 		return err
 	}
@@ -145,7 +175,21 @@ func (g *grantOptions) run(ctx context.Context, arguments []string) error {
 		g.Warn(doubt)
 	}
 	g.warnOfDefault(place.Subject)
+	g.warnOfOwnGrant(request)
 	return g.writeManifest(manifest)
+}
+
+// warnOfOwnGrant reports where the result of --for is more or less than the user may expect.
+func (g *grantOptions) warnOfOwnGrant(request access.Request) {
+	switch {
+	case !g.firstStart || g.registry != 0:
+	case slices.ContainsFunc(request.Needs, func(need access.Requirement) bool {
+		return need.Resource == access.Cluster && need.Operation == access.Alter
+	}):
+		g.Warn(errors.New("this makes MirrorMaker a Kafka administrator, because it copies ACLs; to avoid that, set sync.topic.acls.enabled=false"))
+	case g.alias == "" && len(g.reads)+len(g.writes) == 0:
+		g.Warn(errors.New("this covers only its internal topics; add those that it reads and writes with --consume and --produce, and a sink connector's group with --group"))
+	}
 }
 
 func (g *grantOptions) warnOfDefault(subject access.RoleSubject) {
@@ -164,11 +208,7 @@ func (g *grantOptions) loadAny(ctx context.Context) (*inventory.Set, error) {
 		}
 		return all, nil
 	}
-	wanted := g.workloads()
-	if g.client.IsAccount() {
-		wanted = append(wanted, g.client) // its workloads show which Kafka cluster is meant
-	}
-	state, err := loadCluster(ctx, all.Inventory, g.App, &g.connection, wanted...)
+	state, err := loadCluster(ctx, all.Inventory, g.App, &g.connection, g.workloadsOrAccount()...)
 	if err == nil {
 		err = state.addTemplates(ctx, g.workloads())
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
 // checkList rejects what would narrow the question of can-i --list.
@@ -30,13 +31,16 @@ func (q *canIOptions) listPermissions(all *inventory.Set, principal string) erro
 		q.warnOfSupport(all.Partitions)
 	}
 	// With the ACLs of User:* as its own, the principal's list is complete by itself.
-	acls := slices.Clone(all.Bindings)
-	for i := range acls {
-		if acls[i].Principal == access.Everybody {
-			acls[i].Principal = principal
+	asOwn := func(acls []access.Binding) []access.Binding {
+		acls = slices.Clone(acls)
+		for i := range acls {
+			if acls[i].Principal == access.Everybody {
+				acls[i].Principal = principal
+			}
 		}
+		return acls
 	}
-	changes := access.Compare(access.New(nil, access.Config{}), all.Partitions.Index(acls, all.Config))
+	changes := access.Compare(access.New(nil, access.Config{}), all.Partitions.Index(asOwn(all.Bindings), all.Config))
 	own := changesOf(changes, principal, principal)
 	switch {
 	case len(own) == 0: // it has what all others have
@@ -46,6 +50,13 @@ func (q *canIOptions) listPermissions(all *inventory.Set, principal string) erro
 	}
 	if len(own) == 0 {
 		own = []access.Change{{Principals: []string{principal}}}
+	}
+	for _, change := range changesOf(restapi.Compare(nil, asOwn(all.REST)), principal, principal) {
+		if len(own) == 1 && own[0].From.Only == nil && own[0].From.But == nil {
+			own[0].Rights = append(own[0].Rights, change.Rights...)
+		} else {
+			own = append(own, change)
+		}
 	}
 	return q.writeChanges(own, q.output == "json", true)
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -15,10 +16,14 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/restserver"
+	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/network/unwatched"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -28,9 +33,10 @@ import (
 
 // clusterState reads the Kubernetes cluster into an inventory.
 type clusterState struct {
-	inv      *inventory.Inventory
-	pipeline *pipeline.Pipeline
-	live     *audit.Cluster
+	inv       *inventory.Inventory
+	pipeline  *pipeline.Pipeline
+	catalogue workload.Recogniser
+	live      *audit.Cluster
 	// running has the newest pod of each workload.
 	running []pipeline.Request
 }
@@ -60,7 +66,7 @@ func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, conn
 		problems = append(problems, err)
 		for _, object := range found {
 			request := pipeline.Request{Root: object.Root, SkipMutators: true}
-			problems = append(problems, addObject(ctx, inv, p, request, true))
+			problems = append(problems, aclinput.AddObject(ctx, inv, p, request, true))
 			if kind == surroundings.StrimziKafka {
 				resources = append(resources, request)
 			}
@@ -70,7 +76,7 @@ func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, conn
 	pods, err := live.Running(ctx)
 	problems = append(problems, err)
 	for _, pod := range pods {
-		problems = append(problems, addObject(ctx, inv, p, pod, true))
+		problems = append(problems, aclinput.AddObject(ctx, inv, p, pod, true))
 		inv.NoteController(ctx, pod.Root, workload.Identify(pod.Root).Namespace)
 	}
 	if err := noteLimits(ctx, inv, connection); err != nil {
@@ -80,11 +86,29 @@ func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, conn
 		problems = slices.DeleteFunc(problems, apierrors.IsForbidden)
 	}
 	inv.DropDuplicateListeners()
-	inv.Rejection = traceRejection(ctx, func() (*pipeline.Network, error) {
+	inv.Rejection = aclinput.TraceRejection(ctx, func() (*pipeline.Network, error) {
 		return p.Network(ctx, slices.Concat(resources, pods), nil, pipeline.Running)
 	})
-	state := &clusterState{inv, p, live, pods}
+	state := &clusterState{inv, p, workload.By(config.Catalogue()), live, pods}
+	inv.Workloads = sync.OnceValues(func() ([]*links.Client, surroundings.Surroundings) {
+		return state.workloads(ctx, surroundings.WithTrustDomain(surroundings.WithSettings(live, config.Mesh), config.Identity.TrustDomain))
+	})
 	return state, errors.Join(append(problems, state.addClients(ctx, wanted))...)
+}
+
+// workloads implements Inventory.Workloads. It reads the policies and all clients only if a pod has a REST API.
+func (s *clusterState) workloads(ctx context.Context, state surroundings.Surroundings) (all []*links.Client, _ surroundings.Surroundings) {
+	if !slices.ContainsFunc(s.running, func(pod pipeline.Request) bool {
+		return restserver.RunsIn(s.catalogue.Recognise(ctx, pod.Root, "", state))
+	}) {
+		return nil, state
+	}
+	for _, pod := range s.running {
+		if client := s.clientOf(ctx, pod, workload.OwnerOf(pod.Root)); client != nil {
+			all = append(all, client)
+		}
+	}
+	return all, unwatched.WithPolicies(ctx, state, s.live.ObjectsOf)
 }
 
 // addClients adds the wanted pods, and the newest pod of each wanted workload, as clients.
@@ -127,11 +151,18 @@ func (s *clusterState) addClients(ctx context.Context, wanted []objectref.Ref) e
 }
 
 func (s *clusterState) addPod(ctx context.Context, pod pipeline.Request, name verdict.Object) {
-	if client := s.pipeline.Client(ctx, pod); client != nil {
-		client.AsItRuns()
-		client.Object = name
+	if client := s.clientOf(ctx, pod, name); client != nil {
 		s.inv.Clients = append(s.inv.Clients, client)
 	}
+}
+
+func (s *clusterState) clientOf(ctx context.Context, pod pipeline.Request, name verdict.Object) *links.Client {
+	client := s.pipeline.Client(ctx, pod)
+	if client != nil {
+		client.AsItRuns()
+		client.Object = name
+	}
+	return client
 }
 
 // addStrimziClients adds the clients that Strimzi runs for the wanted resources of a kind.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/fileargs"
 	"github.com/sluice-dev/sluice/verdict"
@@ -86,6 +87,13 @@ func (r *aclOptions) printWarnings(all *inventory.Set) {
 	}
 }
 
+// warnOfREST is for the commands that write only Kafka's ACLs.
+func (r *aclOptions) warnOfREST(all *inventory.Set) {
+	if len(all.REST) > 0 {
+		r.Warn(errors.New("left out the permissions on subjects and connectors, which are not Kafka ACLs; sluice companions prints their policies"))
+	}
+}
+
 // read loads ACLs from the named files and, if fromBrokers is set, from the brokers. Any unreadable source is
 // an error, because it might contain a Deny ACL.
 func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool) (*inventory.Set, error) {
@@ -109,7 +117,7 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 	if err := r.selected().Finish(all); err != nil {
 		return nil, err
 	}
-	if len(all.Bindings)+len(all.Uncertain) == 0 {
+	if len(all.Bindings)+len(all.Uncertain)+len(all.REST) == 0 {
 		advice := "; check whether the command that produced it failed"
 		if all.Described && all.Cluster != "" {
 			// The input is not empty, and may hold the ACLs of another cluster.
@@ -124,7 +132,7 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 func (r *aclOptions) readManifests(ctx context.Context, names []string, all *inventory.Set) error {
 	manifests, problems := r.readFiles(ctx, names, all)
 	if len(manifests)+len(r.ContextFiles) > 0 {
-		unread, err := readInventory(ctx, all.Inventory, r.App, manifests)
+		unread, err := aclinput.Read(ctx, all.Inventory, r.App, manifests)
 		if err != nil {
 			return errors.Join(append(problems, err)...)
 		}

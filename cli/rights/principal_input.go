@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -56,7 +57,7 @@ func (p *principalOptions) load(ctx context.Context, inv *inventory.Inventory, a
 	if len(files) > 0 || len(wanted) > 0 && len(p.ContextFiles) > 0 {
 		var inputs []*app.Input
 		if inputs, err = p.Deployment(ctx, files); err == nil {
-			problems, err = readInventory(ctx, inv, p.App, inputs)
+			problems, err = aclinput.Read(ctx, inv, p.App, inputs)
 		}
 	} else {
 		preferred, err = p.connection.Cluster.Namespace(), p.loadRunning(ctx, inv, wanted)

@@ -9,6 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 )
 
@@ -29,6 +31,9 @@ type questionOptions struct {
 	runs objectref.Ref
 	// anyClient is true for who-can, which has no "run", and where the group is optional.
 	anyClient bool
+	// to is the address of a listener, or of a REST API.
+	to            app.Address
+	warnedOfStale bool
 }
 
 // parseQuestion parses the positional arguments. The request is empty if they name a workload.
@@ -106,7 +111,11 @@ func splitResource(arguments []string) []string {
 
 // resourceNamed parses a resource type, also as in a Role and with its API group.
 func resourceNamed(word string) (access.Resource, error) {
-	resource, err := access.ResourceNamed(strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(word), "."+access.RoleGroup), "s"))
+	name := strings.TrimSuffix(strings.ToLower(word), "."+access.RoleGroup)
+	if resource, ok := restapi.Named(name); ok {
+		return resource, nil
+	}
+	resource, err := access.ResourceNamed(strings.TrimSuffix(name, "s"))
 	if err != nil {
 		return 0, fmt.Errorf("unknown ACL resource type %q; valid types: %s", word, strings.Join(resourceWords(access.All), ", "))
 	}
@@ -176,7 +185,7 @@ func (q *questionOptions) verbs() []string {
 
 // resourceWords returns the resource types that an operation applies to, or all for access.All.
 func resourceWords(operation access.Operations) (words []string) {
-	for resource := range access.Resources() {
+	for _, resource := range append(slices.Collect(access.Resources()), restapi.Resources...) {
 		if (resource.Operations()|access.All)&operation != 0 {
 			words = append(words, resource.Word())
 		}

@@ -11,9 +11,13 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/acl/components"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/restserver"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -22,6 +26,9 @@ type clientFlags struct {
 	reads, writes, groups        []string
 	transactionalID, application string
 	alias                        string
+	// registry is set if the client is one. firstStart is true for acl grant --for.
+	registry   components.Registry
+	firstStart bool
 }
 
 func (d *clientFlags) addClientFlags(command *cobra.Command) {
@@ -63,6 +70,9 @@ func (q *questionOptions) requestOfArgument(client string) (access.Request, erro
 	if err != nil {
 		return access.Request{}, err
 	}
+	if _, isRegistry := file["kafkastore.bootstrap.servers"]; isRegistry {
+		q.registry = components.Confluent
+	}
 	request, unseen, err := q.requestFrom(file.get)
 	if len(unseen) > 0 {
 		return request, fmt.Errorf("%s: cannot determine %s; write the plain value into the file, or pass it with --group, --transactional-id or --application-id",
@@ -86,8 +96,10 @@ func (q *questionOptions) requestBy(configured func(name string) string) (access
 	if err := checkWholeTopics(client); err != nil {
 		return access.Request{}, err
 	}
-	request, err := client.Request()
-	if err != nil {
+	request, err := components.Request(client, q.registry, q.firstStart)
+	if err != nil && q.registry != 0 {
+		return request, err
+	} else if err != nil {
 		return request, fmt.Errorf("%w; use --consume, --produce, --group and --alias for what the configuration does not specify", err)
 	}
 	q.addTransactionalID(&request, client.Setting("application.id"))
@@ -135,6 +147,7 @@ func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, e
 		if err != nil {
 			return access.Request{}, err
 		}
+		q.inferAlias(inv, found.Name.Namespace, found.Settings["clusters"], found.Bootstrap)
 		return q.requestBy(func(name string) string { return found.Settings[name] })
 	}
 	client, err := find(inv, q.runs)
@@ -146,16 +159,43 @@ func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, e
 	if !slices.ContainsFunc(client.Processes, func(p *workload.Process) bool { return p.Role != catalogue.Client }) {
 		own = clientconfig.NewReader(inv.Services, client.In, client.Object.Namespace).ReadProperties(ctx, client.Pod, nil)
 	}
-	request, unseen, err := q.requestFrom(func(name string) (string, bool) {
+	for _, process := range client.Processes {
+		if restserver.IsApicurio(process) {
+			q.registry = components.Apicurio
+		} else if process.Role == catalogue.SchemaRegistry {
+			q.registry = components.Confluent
+		}
+	}
+	property := func(name string) (string, bool) {
 		for _, process := range client.Processes {
 			if setting, ok := process.Property(name); ok && !setting.Known || setting.Value != "" {
 				return setting.Value, setting.Known
 			}
 		}
 		return own[name].Value, !own[name].Unknown
+	}
+	aliases, _ := property("clusters")
+	q.inferAlias(inv, client.Object.Namespace, aliases, func(alias string) string {
+		addresses, _ := property(alias + ".bootstrap.servers")
+		return addresses
 	})
+	request, unseen, err := q.requestFrom(property)
 	if len(unseen) > 0 {
 		return request, fmt.Errorf("cannot determine %s of %s; add its ConfigMaps with --context-file, or pass its properties file instead", strings.Join(unseen, ", "), client.Object)
 	}
 	return request, err
+}
+
+// inferAlias sets --alias if exactly one of MirrorMaker's clusters is the chosen Kafka cluster.
+func (q *canIOptions) inferAlias(inv *inventory.Inventory, namespace, aliases string, bootstrap func(alias string) string) {
+	found := slices.DeleteFunc(strings.Fields(strings.ReplaceAll(aliases, ",", " ")), func(alias string) bool {
+		addresses, _ := clientconfig.Parse(bootstrap(alias), clientconfig.KafkaPort)
+		return !slices.ContainsFunc(addresses, func(at clientconfig.Address) bool {
+			brokers := inv.BrokersAt(inv.EndpointsAt(topology.Origin{Namespace: namespace}, links.Address(at)))
+			return slices.ContainsFunc(brokers, func(one *inventory.BrokerConfig) bool { return q.MatchesCluster(one.Cluster) })
+		})
+	})
+	if q.alias == "" && len(found) == 1 {
+		q.alias = found[0]
+	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
@@ -25,7 +26,8 @@ func whoCanCommand(a *app.App) *cobra.Command {
 whether each is allowed. User:* stands for all other principals.
 
 The arguments and the sources of ACLs are those of "sluice can-i". Without
---group, "consume" only checks the topic.
+--group, "consume" only checks the topic. A warning names the clients that reach
+a topic through the REST API of Kafka Connect.
 
 With --all, list the permissions of all principals on all resources. If several
 lines match a name, the one with the longest prefix applies.`,
@@ -56,6 +58,7 @@ lines match a name, the one with the longest prefix applies.`,
 	r.ContextFlag(command)
 	r.SettingsFlag(command)
 	r.addClientFlags(command)
+	command.Flags().Var(&r.to, "to", "`HOST:PORT` of the registry or Kafka Connect, if there are several")
 	command.Flags().BoolVar(&all, "all", false, "list all permissions of all principals")
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
@@ -80,7 +83,7 @@ func (r *questionOptions) listAll(ctx context.Context, arguments []string, asJSO
 		r.warnOfSupport(all.Partitions)
 	}
 	empty := access.New(nil, access.Config{})
-	return r.writeChanges(access.Compare(empty, all.Index()), asJSON, true)
+	return r.writeChanges(append(access.Compare(empty, all.Index()), restapi.Compare(nil, all.REST)...), asJSON, true)
 }
 
 // holder is one item of the JSON output of who-can.
@@ -142,16 +145,17 @@ func (r *questionOptions) listHolders(ctx context.Context, arguments []string, a
 	if err != nil {
 		return err
 	}
-	all, err := r.loadToList(ctx, request)
+	find := r.kafkaHolders
+	if restapi.Asked(request) != 0 {
+		find = r.restHolders
+	}
+	items, err := find(ctx, request)
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return all.HasGrantFor(need, "") }) {
-		r.warnOfSupport(all.Partitions)
-	}
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	var rows [][]string
-	for _, item := range markHidden(all, request, holdersOfRequest(all, request)) {
+	for _, item := range items {
 		if asJSON {
 			if err := list.Add(item); err != nil {
 				return err
@@ -170,6 +174,22 @@ func (r *questionOptions) listHolders(ctx context.Context, arguments []string, a
 		return list.End()
 	}
 	return r.WriteTable(nil, rows)
+}
+
+func (r *questionOptions) kafkaHolders(ctx context.Context, request access.Request) ([]holder, error) {
+	if r.to.Host != "" {
+		return nil, errors.New("--to is only for subjects and connectors; select a Kafka cluster with --cluster")
+	}
+	all, err := r.loadToList(ctx, request)
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return all.HasGrantFor(need, "") }) {
+		r.warnOfSupport(all.Partitions)
+	}
+	items := markHidden(all, request, holdersOfRequest(all, request))
+	r.warnOfConnect(ctx, all, request, items)
+	return items, nil
 }
 
 // loadToList loads the ACLs for who-can. It fails if the principals that may make a request depend on

@@ -10,6 +10,8 @@
 // inventory combines those of one Kafka cluster, for can-i and the other commands.
 // aclsync plans and applies the changes, both for sluice acl apply and for the controller in rbacsync,
 // which publishes its state through rbacstatus, and that of each namespace through teamstatus.
+// restapi compiles Roles into the AuthorizationPolicy of Kafka Connect or a schema registry, and
+// restserver finds those servers and decides what protects them. components derives their own ACLs.
 // flow lays out who writes and reads each topic.
 //
 // counters reads the brokers' request counters from Prometheus, and aclusage decides from them whether a

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
 // State says whether a permission was used.
@@ -96,6 +97,9 @@ const ofController = access.Create | access.Delete | access.Alter | access.Alter
 
 // Ask answers a question.
 func (t *Traffic) Ask(q *Question) Answer {
+	if slices.Contains(restapi.Resources, q.On.Resource) {
+		return Answer{Unknown, "the brokers do not see these requests"}
+	}
 	doubt, idle := "", true
 	for _, r := range t.candidates(q.Principal) {
 		if r.Denied || q.isOtherName(r) && q.hasOwnACL(r) {

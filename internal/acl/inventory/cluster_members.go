@@ -91,3 +91,9 @@ func (inv *Inventory) writesTo(pod *Source, selected []*BrokerConfig) (mesh.Answ
 		return mesh.Yes, nil
 	}
 }
+
+// isChosen reports whether a listener belongs to the chosen Kafka cluster.
+func (sel *Selection) isChosen(inv *Inventory, listener *pods.ClientListener) bool {
+	config := inv.ConfigOf(listener)
+	return config == nil || sel.MatchesCluster(config.Cluster)
+}

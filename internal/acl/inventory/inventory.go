@@ -32,6 +32,8 @@ type Inventory struct {
 	// Rejection returns why the brokers reject a client according to the connection tracer, or "". It may
 	// be nil.
 	Rejection func(*links.Client, Endpoint) (because, fix string)
+	// Workloads returns all of them, and a state that has their policies. It is nil until objects are read.
+	Workloads func() ([]*links.Client, surroundings.Surroundings)
 	// Services holds the Services, ConfigMaps and Secrets, and Resolve looks up a name in them.
 	// Both are nil until objects are read.
 	Services surroundings.Surroundings

@@ -35,7 +35,7 @@ func (set *Set) Remedy(index *access.Index, who access.Requester, request access
 		out.WriteString("  " + lines[i] + "\n")
 	}
 	if len(byRole) > 0 {
-		out.WriteString(roles.steps(byRole))
+		out.WriteString(roles.Steps(byRole))
 	}
 	if slices.ContainsFunc(request.Needs, access.Requirement.MeansPartition) {
 		fixed := access.New(slices.Concat(Without(set.Bindings, remove), add), set.Config).WithPartitionACLs()
@@ -67,8 +67,8 @@ func (set *Set) step(steps, lines []string, b access.Binding, verb, action strin
 	return append(steps, action+" with kafka-acls.sh"), append(lines, command)
 }
 
-// steps returns the commands that grant the requirements, and the objects that they print.
-func (p *RolePlace) steps(needs []access.Requirement) string {
+// Steps returns the commands that grant the requirements, and the objects that they print.
+func (p *RolePlace) Steps(needs []access.Requirement) string {
 	whole := p.Grant
 	whole.Needs = needs
 	var commands, manifests []string

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/mesh"
 )
@@ -155,8 +156,8 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 	for _, need := range request.Needs {
 		acls = append(acls, access.Binding{Pattern: need.Pattern, Principal: who.Principal, Host: access.Anywhere, Operation: need.Operation})
 	}
-	if doubts, err = p.checkDelegated(all.Inventory, acls); err != nil {
-		return nil, err
+	if doubts, err = p.checkDelegated(all.Inventory, acls); err != nil || restapi.Asked(request) != 0 {
+		return doubts, err
 	}
 	trial := &Set{Inventory: all.Inventory, Objects: all.Objects}
 	if spared := sel.quiet().sparedByStrimzi(trial, slices.Clone(acls)); len(spared) < len(acls) {

@@ -89,7 +89,7 @@ func (sel *Selection) addDeclared(all *Set) error {
 	}
 	declared := result.ACLs()
 	sel.doubtDelegation(all, target)
-	all.hasRoles = true
+	all.hasRoles, all.REST = true, result.REST()
 	if source.Live && len(declared) > 0 {
 		all.Doubts = append(all.Doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
 	}
@@ -101,19 +101,32 @@ func (sel *Selection) addDeclared(all *Set) error {
 // their delegations would be.
 func (sel *Selection) doubtDelegation(all *Set, target kafkaroles.Target) {
 	source := &all.Inventory.Roles
-	if !sel.Weighs || source.Live || all.Described || slices.Contains(source.Namespaces(), target.Namespace) {
+	why := sel.missingDelegations(all, target)
+	if !sel.Weighs || why == nil {
 		return
 	}
-	for _, team := range source.Namespaces() {
-		if slices.Contains(source.KafkaNamespaces, team) {
-			continue
-		}
+	for _, team := range source.teams() {
 		own := target
 		own.Namespace = team
 		acls := slices.DeleteFunc(source.Resolve(own).ACLs(), func(b access.Binding) bool { return b.Deny || !kafkaroles.Delegable(b.Resource) })
-		all.Uncertain = append(all.Uncertain, aclsource.Uncertain{ACLs: acls, Why: fmt.Errorf(
-			"the input does not show which names namespace %s delegates to %s; add its Roles and RoleBindings, or omit the files to ask the cluster", target.Namespace, team)})
+		all.Uncertain = append(all.Uncertain, aclsource.Uncertain{ACLs: acls, Why: why})
 	}
+}
+
+// teams returns the namespaces with Roles that are not known to have a Kafka cluster.
+func (s *RoleSource) teams() []string {
+	return slices.DeleteFunc(s.Namespaces(), func(namespace string) bool { return slices.Contains(s.KafkaNamespaces, namespace) })
+}
+
+// missingDelegations returns an error if the files have Roles of teams, and nothing from Kafka's namespace.
+func (sel *Selection) missingDelegations(all *Set, target kafkaroles.Target) error {
+	source := &all.Inventory.Roles
+	_, brokers := sel.Clusters(all.Inventory)
+	if source.Live || len(source.teams()) == 0 || slices.Contains(source.Namespaces(), target.Namespace) || slices.ContainsFunc(brokers, func(one *BrokerConfig) bool { return one.Own }) {
+		return nil
+	}
+	return fmt.Errorf("the input does not show which names namespace %s delegates to %s; add its Roles and RoleBindings, or omit the files to ask the cluster",
+		target.Namespace, Abbreviate(source.teams()))
 }
 
 // caution reports an assumption about Roles. A command that changes ACLs does not act on one.

@@ -14,7 +14,9 @@ import (
 
 // Set holds the loaded ACLs and the related configuration.
 type Set struct {
-	Bindings   []access.Binding
+	Bindings []access.Binding
+	// REST holds the permissions on subjects and connectors, which no broker knows.
+	REST       []access.Binding
 	Config     access.Config
 	Partitions PartitionSupport
 	// Configured is true if an object provides the broker config. Managed is true if an operator

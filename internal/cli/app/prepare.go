@@ -62,9 +62,10 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 }
 
 func (a *App) newReview(config settings.Settings, state *surroundings.Files, contextInputs []*Input, moved migration.Ambient) *Review {
-	pipe := pipeline.New(config, surroundings.WithSettings(moved.State(state), config.Mesh))
+	seen := surroundings.WithTrustDomain(surroundings.WithSettings(moved.State(state), config.Mesh), config.Identity.TrustDomain)
+	pipe := pipeline.New(config, seen)
 	pipe.Use(a.customRules...)
-	return &Review{app: a, Pipeline: pipe, Settings: config, Described: state.Described, state: state, contextInputs: contextInputs, moved: moved}
+	return &Review{app: a, Pipeline: pipe, Settings: config, Described: state.Described, State: seen, state: state, contextInputs: contextInputs, moved: moved}
 }
 
 // contextInputs expands the values of --context-file. It omits files found in a directory that

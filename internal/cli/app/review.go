@@ -27,7 +27,9 @@ type Review struct {
 	Settings settings.Settings
 	// Described looks up the objects defined in the files.
 	Described pipeline.ObjectLookup
-	state     *surroundings.Files
+	// State is what the pipeline sees of them.
+	State surroundings.Surroundings
+	state *surroundings.Files
 	// contextInputs are the context files, with directories expanded.
 	contextInputs []*Input
 	// environment is the name under which unread input is listed.

@@ -1,13 +1,19 @@
-package rights
+// Package aclinput reads the brokers, clients and ACL sources of manifests into an inventory.
+package aclinput
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"sync"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/acl/restserver"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
@@ -21,13 +27,17 @@ import (
 // lookedUpKinds are the kinds that name resolution and the config of a client depend on.
 var lookedUpKinds = []surroundings.Kind{surroundings.Service, surroundings.ConfigMapKind, surroundings.Secret}
 
-// readInventory loads the inputs and context files. It returns problems with individual documents separately
+// Read loads the inputs and context files. It returns problems with individual documents separately
 // from a fatal error.
-func readInventory(ctx context.Context, inv *inventory.Inventory, a *app.App, inputs []*app.Input) ([]error, error) {
+func Read(ctx context.Context, inv *inventory.Inventory, a *app.App, inputs []*app.Input) ([]error, error) {
 	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
 		return nil, err
 	}
+	return append(problems, add(ctx, inv, a, review, inputs)...), ctx.Err()
+}
+
+func add(ctx context.Context, inv *inventory.Inventory, a *app.App, review *app.Review, inputs []*app.Input) []error {
 	inv.Roles.KafkaNamespaces = review.Settings.Roles.Namespaces
 	services := surroundings.NewFiles(review.Settings.Mesh.RootNamespace, a.Namespace)
 	inv.UseServices(ctx, services)
@@ -47,7 +57,7 @@ func readInventory(ctx context.Context, inv *inventory.Inventory, a *app.App, in
 		} else if client != nil {
 			inv.Others = append(inv.Others, client)
 		}
-		if err := addObject(ctx, inv, review.Pipeline, object, own); err != nil {
+		if err := AddObject(ctx, inv, review.Pipeline, object, own); err != nil {
 			failed = append(failed, err)
 		}
 	})
@@ -55,15 +65,36 @@ func readInventory(ctx context.Context, inv *inventory.Inventory, a *app.App, in
 		inv.NoteController(ctx, client.Pod, client.Object.Namespace)
 	}
 	inv.DropDuplicateListeners()
-	inv.Rejection = traceRejection(ctx, func() (*pipeline.Network, error) {
+	inv.Rejection = TraceRejection(ctx, func() (*pipeline.Network, error) {
 		network, _, err := review.Network(ctx, inputs, pipeline.Whole)
 		return network, err
 	})
-	return slices.Concat(problems, unread, failed), ctx.Err()
+	inv.Workloads = func() ([]*links.Client, surroundings.Surroundings) {
+		return slices.Concat(inv.Clients, inv.Others), review.State
+	}
+	return append(unread, failed...)
 }
 
-// addObject records the listeners, authorizer config and ACLs that an object defines.
-func addObject(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, object pipeline.Request, own bool) error {
+// RESTRoles returns what the Roles in the inputs and the context files allow on a server. cluster is the
+// value of --cluster. It reads the inputs on first use.
+func RESTRoles(ctx context.Context, a *app.App, review *app.Review, inputs []*app.Input, cluster string) restserver.Resolver {
+	read := sync.OnceValues(func() (*inventory.Inventory, error) {
+		inv := &inventory.Inventory{}
+		err := errors.Join(errors.Join(add(ctx, inv, a, review, inputs)...), inv.Roles.Conflict())
+		inv.Roles.Objects = inv.Roles.WithContext()
+		return inv, err
+	})
+	return func(server *restserver.Server, api *restapi.API) (*kafkaroles.RESTResult, error) {
+		inv, err := read()
+		if err != nil {
+			return nil, fmt.Errorf("some Roles may be missing: %w", err)
+		}
+		return inventory.RolesOn(inv, cluster, server, api)
+	}
+}
+
+// AddObject records the listeners, authorizer config and ACLs that an object defines.
+func AddObject(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline, object pipeline.Request, own bool) error {
 	from := inventory.Origin{Name: workload.Identify(object.Root), Document: object.Document, Root: object.Root, Own: own}
 	inv.See(from.Name, object.Namespace)
 	found := p.Grants(ctx, object)
@@ -102,8 +133,8 @@ func nodeOf(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline,
 	})
 }
 
-// traceRejection returns a function for inventory.rejection. The network is built on first use.
-func traceRejection(ctx context.Context, build func() (*pipeline.Network, error)) func(*links.Client, inventory.Endpoint) (because, fix string) {
+// TraceRejection returns a function for Inventory.Rejection. The network is built on first use.
+func TraceRejection(ctx context.Context, build func() (*pipeline.Network, error)) func(*links.Client, inventory.Endpoint) (because, fix string) {
 	build = sync.OnceValues(build)
 	return func(client *links.Client, to inventory.Endpoint) (because, fix string) {
 		network, err := build()

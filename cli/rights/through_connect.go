@@ -1,0 +1,73 @@
+package rights
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/acl/restserver"
+	"github.com/sluice-dev/sluice/pipeline"
+)
+
+// maxCallers is the number of callers that a warning names.
+const maxCallers = 50
+
+// warnOfConnect names the clients that can make a request on a topic through the REST API of a Connect
+// worker. holders are those that can make it themselves.
+func (q *questionOptions) warnOfConnect(ctx context.Context, all *inventory.Set, request access.Request, holders []holder) {
+	if !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return need.Resource == access.Topic }) {
+		return
+	}
+	if q.brokers.live && all.Inventory.Workloads == nil {
+		all = &inventory.Set{Inventory: &inventory.Inventory{}}
+		if _, err := loadCluster(ctx, all.Inventory, q.App, &q.connection); err != nil {
+			q.Warn(fmt.Errorf("access through Kafka Connect is unknown: %w", err))
+			return
+		}
+		keepCluster(all.Inventory, q.brokers.chosen)
+	}
+	for _, worker := range all.Inventory.Servers(ctx, restapi.Connector) {
+		allowed := q.workerMay(all.Inventory, worker, holders)
+		if allowed == "" {
+			continue
+		}
+		target, err := q.selected().Access(ctx, all, restapi.Connector, worker)
+		if err != nil {
+			q.Warn(fmt.Errorf("access through %s is unknown: %w", worker.Object, err))
+			continue
+		}
+		clients, _ := all.Inventory.Workloads()
+		callers := target.Callers(ctx, clients)
+		if more := len(callers) - maxCallers; more > 0 {
+			callers = append(callers[:maxCallers], fmt.Sprintf("and %d more", more))
+		}
+		if len(callers) > 0 {
+			q.Warn(fmt.Errorf("Kafka Connect in %s %s, and these can run a connector there: %s", worker.Object, allowed, strings.Join(callers, ", "))) //nolint:staticcheck // a name
+		}
+	}
+}
+
+// workerMay returns a clause about the worker's own access, or "" if it has none.
+func (q *questionOptions) workerMay(inv *inventory.Inventory, worker *restserver.Server, holders []holder) (clause string) {
+	for _, to := range q.ChosenEndpoints(inv, worker.Client) {
+		identity := pipeline.Arrive(worker.Client, to.Listener, inv.Users())
+		at := slices.IndexFunc(holders, func(one holder) bool { return one.Principal == identity.Principal })
+		if at < 0 {
+			at = slices.IndexFunc(holders, func(one holder) bool { return one.Principal == access.Everybody })
+		}
+		switch {
+		case identity.Refused:
+		case identity.Principal == "":
+			clause = "has an unknown principal"
+		case at >= 0 && (holders[at].Allowed || holders[at].Partitions != nil):
+			return "is allowed this as " + identity.Principal
+		case at >= 0 && holders[at].Unknown:
+			clause = "may be allowed this as " + identity.Principal
+		}
+	}
+	return clause
+}
