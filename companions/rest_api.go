@@ -76,7 +76,9 @@ func (s *generator) restPolicy(ctx context.Context, server *restserver.Server, r
 		}
 	}
 	slices.Sort(cutOff)
-	policy := &restapi.Policy{API: *api, Name: server.Object.Name + "-rest-api", DryRun: !s.inputs.AllClients() || len(cutOff) > 0, Rules: result.Rules}
+	// Callers such as people and pipelines appear in no manifest. Only Roles for the resource show that they were considered.
+	enforce := s.inputs.AllClients() && len(cutOff) == 0 && result.Names(server.Resource)
+	policy := &restapi.Policy{API: *api, Name: server.Object.Name + "-rest-api", DryRun: !enforce, Rules: result.Rules}
 	if existing != nil { // a revocation must not put it back in shadow mode
 		policy.Name, policy.DryRun = existing.Name, policy.DryRun && existing.DryRun
 	}

@@ -48,6 +48,16 @@ type RESTResult struct {
 	Origins map[access.Binding][]*Object
 }
 
+// Names reports whether a Role names the resource, and does not only imply it through a topic.
+func (r *RESTResult) Names(resource access.Resource) bool {
+	for b := range r.Origins {
+		if b.Resource == resource {
+			return true
+		}
+	}
+	return false
+}
+
 // ErrPolicyFull explains a false entry of RESTResult.Included.
 var ErrPolicyFull = errors.New("the policy is too large to hold this binding; replace the namespace's single names with prefixes such as shop.*")
 

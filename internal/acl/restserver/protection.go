@@ -74,7 +74,7 @@ var errNoPolicy = errors.New("no AuthorizationPolicy enforces Roles on it; sluic
 // Enforced returns the server's policy, if it has one, and an error unless its sidecar enforces it.
 func (s *Server) Enforced(ctx context.Context) (*restapi.Policy, error) {
 	policy, err := s.Policy(ctx)
-	if err == nil {
+	if err == nil && (policy != nil || s.Sidecar() != mesh.Unknown) {
 		err = s.checkSidecar(ctx)
 	}
 	switch {
@@ -159,6 +159,9 @@ func (w withStranger) Namespace(ctx context.Context, name string) (surroundings.
 // Admits reports whether a pod can make any request on one of the ports. because explains unknown.
 func (s *Server) Admits(ctx context.Context, from *links.End) (answer mesh.Answer, because string) {
 	pods := s.End
+	if len(s.labels().Entries()) == 0 {
+		return mesh.Unknown, "its pod template has no labels, so the policies that select it are unknown; pass the complete manifest"
+	}
 	if s.tracer == nil {
 		s.tracer = links.NewTracer(withStranger{surroundings.With(s.state, s.assumed(pods.Object.Namespace)...)}, links.Topology{Servers: []*links.Server{{End: pods}}})
 	}

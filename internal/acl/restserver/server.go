@@ -158,7 +158,7 @@ func (s *Server) servicePorts(ctx context.Context) (all []servicePort) {
 	}
 	for _, service := range services {
 		for _, port := range service.Root.At("spec", "ports").Items() {
-			if surroundings.Serves(service, s.Pod) && slices.Contains(s.Ports, workload.TargetPort(s.Pod, port)) {
+			if surroundings.Serves(service, s.labels()) && slices.Contains(s.Ports, workload.TargetPort(s.Pod, port)) {
 				all = append(all, servicePort{service, port})
 			}
 		}
