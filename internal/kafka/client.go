@@ -42,6 +42,8 @@ type Options struct {
 	ServerNames map[string]string
 	// SASL is nil for no SASL authentication.
 	SASL sasl.Mechanism
+	// NeedsToken is true if the config selects OAUTHBEARER and names no token. Call UseToken then.
+	NeedsToken bool
 	// Dial replaces the network. Bootstrap must then list each broker once, because no other
 	// address is used.
 	Dial func(ctx context.Context, address string) (net.Conn, error)
@@ -63,6 +65,9 @@ type Client struct {
 func Connect(options Options) (*Client, error) {
 	if len(options.Bootstrap) == 0 {
 		return nil, errors.New("no bootstrap address; specify a broker's HOST:PORT")
+	}
+	if options.NeedsToken {
+		return nil, errNoToken
 	}
 	versions := kversion.Stable()
 	versions.SetMaxKeyVersion(kmsg.Metadata.Int16(), metadataVersion)

@@ -90,6 +90,9 @@ func (o Options) explain(address string, err error) error {
 		return fmt.Errorf("connecting to %s: %w", address, early.error)
 	}
 	switch {
+	// A broker first answers a bad token with a challenge, for which franz-go has no error value.
+	case o.SASL != nil && o.SASL.Name() == tokenMechanism && (errors.Is(err, kerr.SaslAuthenticationFailed) || strings.Contains(err.Error(), "oauth response")):
+		return fmt.Errorf("%s rejected the token; check that it has not expired, and has the audience and the issuer that the listener expects", address)
 	case errors.Is(err, kerr.SaslAuthenticationFailed):
 		return fmt.Errorf("%s rejected the SASL credentials; check sasl.mechanism, and the username and password in sasl.jaas.config", address)
 	case errors.Is(err, kerr.UnsupportedSaslMechanism):

@@ -24,6 +24,7 @@ var securityProperty = regexp.MustCompile(`^(ssl|sasl|security)\.[a-z0-9._]+$`)
 // supportedProperties maps each supported security property to its only supported value, if any.
 var supportedProperties = map[string]string{
 	"security.protocol": "", "sasl.mechanism": "", "sasl.jaas.config": "",
+	loginHandlerProperty: "", tokenURLProperty: "", "sasl.oauthbearer.jwt.retriever.class": "org.apache.kafka.common.security.oauthbearer.FileJwtRetriever",
 	"ssl.truststore.type": "", "ssl.truststore.location": "", "ssl.truststore.password": "", "ssl.truststore.certificates": "",
 	"ssl.keystore.type": "", "ssl.keystore.location": "", "ssl.keystore.password": "", "ssl.keystore.key": "", "ssl.keystore.certificate.chain": "",
 	"ssl.key.password": "", "ssl.endpoint.identification.algorithm": "", "ssl.protocol": "", "ssl.enabled.protocols": "",
@@ -60,7 +61,7 @@ func parseCommandConfig(data []byte) (options Options, err error) {
 		return options, errors.New("security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL")
 	}
 	if strings.HasPrefix(protocol, "SASL") {
-		if options.SASL, err = p.mechanism(); err != nil {
+		if err := p.setSASL(&options); err != nil {
 			return options, err
 		}
 	}
@@ -89,7 +90,7 @@ func parseProperties(data []byte) (clientProperties, error) {
 		value = strings.TrimSpace(value)
 		only, supported := supportedProperties[name]
 		switch {
-		case !securityProperty.MatchString(name), !supported && value == "":
+		case !securityProperty.MatchString(name), !supported && value == "", strings.HasPrefix(name, "sasl.login.refresh."):
 		case name == "sasl.username", name == "sasl.password", name == "sasl.mechanisms", name == "ssl.ca.location":
 			return nil, fmt.Errorf("%s is a librdkafka property; use those of Kafka's Java client, such as sasl.jaas.config and ssl.truststore.location", name)
 		case !supported:
@@ -121,7 +122,7 @@ func (o Options) Protocol() string {
 	if o.TLS != nil {
 		protocol = "SSL"
 	}
-	if o.SASL != nil {
+	if o.SASL != nil || o.NeedsToken {
 		return "SASL_" + protocol
 	}
 	return protocol

@@ -66,7 +66,7 @@ func TestErrorsNameThePropertyAndNoValue(t *testing.T) {
 		saslPlain + "sasl.login.callback.handler.class=hunter2":                         "sasl.login.callback.handler.class is not supported",
 		saslPlain + "config.providers=file\nsasl.jaas.config=${file:hunter2}":           "config provider",
 		"security.protocol=SASL_SSL":                                                    "sasl.mechanism must be",
-		"security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER":                        "sasl.mechanism must be",
+		"security.protocol=SASL_SSL\nsasl.mechanism=GSSAPI":                             "sasl.mechanism must be",
 		ssl + "ssl.cipher.suites=hunter2":                                               "ssl.cipher.suites is not supported",
 		ssl + "ssl.trustmanager.algorithm=hunter2":                                      "only supported with the value PKIX",
 		ssl + "ssl.enabled.protocols=TLSv1.1":                                           "must allow TLSv1.2 or TLSv1.3",
@@ -94,7 +94,7 @@ func FuzzCredentials(f *testing.F) {
 	// parseCommandConfig would open the files that the input names.
 	f.Fuzz(func(_ *testing.T, data []byte) {
 		if p, err := parseProperties(data); err == nil {
-			_, _ = p.mechanism()
+			_, _ = readJAAS(p["sasl.jaas.config"])
 		}
 		_, _ = readKeystore(data, "", "a")
 		_, _ = readTruststore(data, "")
