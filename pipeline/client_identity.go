@@ -12,6 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -119,6 +121,8 @@ func arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLS
 			return ClientIdentity{Principal: user.Principal, Because: "it uses the certificate of " + user.Object.String()}
 		}
 		return ClientIdentity{Because: "the principal depends on its certificate, which is not in the manifests"}
+	case broker.AuthToken:
+		return tokenIdentity(client, listener, users)
 	case pods.KnownByPassword:
 		if len(client.Logins) == 1 {
 			return ClientIdentity{Principal: "User:" + client.Logins[0], Because: "it authenticates with this SASL username"}
@@ -133,6 +137,38 @@ func arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLS
 		}
 		return ClientIdentity{Because: fmt.Sprintf("cannot determine how listener %s authenticates clients", listener.Listener)}
 	}
+}
+
+// tokenIdentity returns a client's identity on a listener for service account tokens, which may take passwords too.
+func tokenIdentity(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
+	usesPassword := slices.ContainsFunc(client.Dials, func(to Address) bool {
+		return !slices.Contains([]string{"", "OAUTHBEARER"}, client.UsageOf(to).Security.Mechanism) &&
+			slices.ContainsFunc(listener.Addresses, func(at pods.Address) bool { return at.Port == to.Port })
+	})
+	tokens := cmp.Or(broker.TokensOf(listener), &broker.Tokens{})
+	hasToken := satoken.IsMounted(client.Pod, tokens.Audiences)
+	switch {
+	case usesPassword, !hasToken && (len(client.Logins) > 0 || kafkaUserOf(client, listener, users) != nil):
+		other := *listener
+		other.By = pods.KnownByPassword
+		return arrive(client, &other, users)
+	case tokens.Check == broker.AudienceRejected:
+		return ClientIdentity{
+			Refused: true, Fix: "set sasl.oauthbearer.expected.audience on the brokers",
+			Because: fmt.Sprintf("listener %s expects no audience, so it rejects every service account token", listener.Listener),
+		}
+	case client.Object.Namespace == "":
+		return ClientIdentity{Because: "the principal depends on its namespace, which is unknown; set --namespace"}
+	case tokens.Check == broker.AudienceChecked && !hasToken && client.Pod != nil:
+		return ClientIdentity{mayBeRefused: true, Because: fmt.Sprintf(
+			"listener %s takes service account tokens for the audience %s, and the pod has no projected volume with one; add it", listener.Listener, tokens.Audiences[0])}
+	}
+	because := "it authenticates with the token of its service account"
+	if client.SharesAccount() {
+		because += ", which is the namespace's shared default account"
+	}
+	_, account, _ := strings.Cut(client.Account(), "/sa/")
+	return ClientIdentity{Principal: listener.Account(client.Object.Namespace, account), Because: because}
 }
 
 // meshIdentity returns a client's identity on a listener that uses mesh identity.

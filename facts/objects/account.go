@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -35,6 +36,9 @@ func accountsOf(ctx context.Context, a *acl, state surroundings.Surroundings) (a
 	}
 	if id := accountID.FindStringSubmatch(a.principal); id != nil {
 		return []serviceAccount{{id[1], id[2]}}
+	}
+	if namespace, account, ok := satoken.Account(a.principal); ok {
+		return []serviceAccount{{namespace, account}}
 	}
 	if name = strings.TrimPrefix(name, "CN="); strings.ContainsAny(name, "/,=") {
 		return nil
@@ -65,7 +69,8 @@ func (a *acl) ambiguousAccount() any {
 // isAccount reports whether the principal is definitely a service account, and not a user with a
 // similar name.
 func (a *acl) isAccount() bool {
-	return len(a.accounts) > 0 && (a.byMesh || strings.HasPrefix(a.principal, "User:spiffe://"))
+	_, _, byToken := satoken.Account(a.principal)
+	return len(a.accounts) > 0 && (a.byMesh || byToken || strings.HasPrefix(a.principal, "User:spiffe://"))
 }
 
 // account ignores SPIFFE IDs that do not resemble Istio's format, because other systems issue them

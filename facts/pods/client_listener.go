@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/ambientpath"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/operator"
@@ -59,7 +60,10 @@ type ClientListener struct {
 	trusted, trustDomain, form string
 	// paths lead from ambient clients to each kind of broker pod.
 	paths []*ambientpath.Path
+	tokens
 }
+
+type tokens = broker.TokenCarrier
 
 // Address is a port of a Service.
 type Address struct {
@@ -71,8 +75,11 @@ func (a Address) String() string {
 	return strings.TrimSuffix(a.Service+"."+a.Namespace, ".") + ":" + strconv.Itoa(a.Port)
 }
 
-// Account returns the principal of a service account on a listener with mesh identity.
+// Account returns the principal of a service account on a listener with mesh identity or tokens.
 func (d *ClientListener) Account(namespace, name string) string {
+	if d.By == broker.AuthToken {
+		return satoken.Principal(namespace, name)
+	}
 	return "User:" + identity.ID{TrustDomain: d.trustDomain, Namespace: namespace, Account: name}.Name(d.form)
 }
 
@@ -116,6 +123,8 @@ func (p *process) setAuthMethod(client *ClientListener) {
 	switch from := listener.PrincipalFrom(); {
 	case from == broker.AuthMesh:
 		client.setMeshIdentity(p.textOf(identity.TrustDomainsProperty), p.trustDomain(), p.textOf(identity.NameProperty))
+	case from == broker.AuthToken:
+		client.By, client.tokens = broker.AuthToken, broker.CarrierOf(listener.Tokens)
 	case from != p.authOf(listener), p.mayBeBanzaiFork(), from == broker.AuthCertificate && p.mappingRules() == true:
 		client.By = KnownUnseen
 	default:
@@ -174,7 +183,7 @@ func describedListeners(in facts.Home, config *broker.Config) (listeners []Clien
 		client := ClientListener{
 			Brokers: in.Name, Listener: port.Listener, By: AuthMethod(l.PrincipalFrom()), Port: port.Number, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
 			SecretPrefix:  in.Root.At("spec", "entityOperator", "userOperator", "secretPrefix").Text(),
-			UserNamespace: strimzi.WatchedNamespace(in.Root, in.Name.Namespace),
+			UserNamespace: strimzi.WatchedNamespace(in.Root, in.Name.Namespace), tokens: broker.CarrierOf(l.Tokens),
 		}
 		if client.By == KnownByMesh {
 			trusted := config.Value(identity.TrustDomainsProperty).Text

@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -197,7 +198,8 @@ func (p *process) mayUseAPIServer() any {
 			return true
 		}
 	}
-	return p.textOf("config.providers") != ""
+	// A listener for tokens reads the API server's CA, and often the pod's own token, from that volume.
+	return p.textOf("config.providers") != "" || p.brokerConfig().ListenersWhere(func(l *broker.Listener) bool { return l.Tokens != nil }) != nil
 }
 
 // podSecurityLabel is the namespace label that sets the enforced level.

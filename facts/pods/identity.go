@@ -7,7 +7,9 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -123,7 +125,8 @@ func (p *process) superUserDefaultAccount() any { return p.superUserWith(p.isDef
 
 func (p *process) isDefaultAccount(user string) bool {
 	joined := "User:" + p.Object.Namespace + "-default"
-	return isSPIFFE(user) && strings.HasSuffix(user, "/sa/default") ||
+	_, account, _ := satoken.Account(user)
+	return isSPIFFE(user) && strings.HasSuffix(user, "/sa/default") || account == topology.DefaultAccount ||
 		p.Object.Namespace != "" && (user == joined || user == strings.Replace(joined, ":", ":CN=", 1))
 }
 

@@ -6,6 +6,7 @@
 //   - nodeidentity checks that a Kafka node has, or will get, the identity that its cluster needs.
 //   - features decides whether old producers and partition ACLs work on a broker.
 //   - superusers finds and adds the service accounts that administer a Kafka cluster.
+//   - satoken has the principals of service account tokens, the alternative to that header.
 //   - rotation determines which value of the identity Secret a sidecar holds.
 //
 // Package identity has the EnvoyFilter and the Secret themselves.

@@ -23,6 +23,13 @@ const (
 	AuthMesh Auth = "mesh"
 )
 
+// AuthToken is the result of Listener.PrincipalFrom for service account tokens. It has no type, because
+// it is also a value of pods.AuthMethod.
+const AuthToken = "token"
+
+// StrimziOAuthBuilder is the principal builder of Strimzi's OAuth library. It names clients as Kafka's does.
+const StrimziOAuthBuilder = "io.strimzi.kafka.oauth.server.OAuthKafkaPrincipalBuilder"
+
 // The classes of the plugin that give a listener mesh identity.
 const (
 	MeshEngineFactory    = identity.PlugInPackage + "MeshIdentitySslEngineFactory"
@@ -49,6 +56,8 @@ type Listener struct {
 	Mechanisms string
 	// Builder is its principal builder class. It is empty for Kafka's own.
 	Builder Value
+	// Tokens is nil unless it validates service account tokens.
+	Tokens *Tokens
 }
 
 // TerminatesTLS reports whether clients speak TLS to the broker. A listener with mesh identity has the
@@ -79,6 +88,8 @@ func (l *Listener) PrincipalFrom() Auth {
 	switch {
 	case l.MeshIdentity && l.Builder.Text == MeshPrincipalBuilder:
 		return AuthMesh
+	case l.Tokens != nil && l.Tokens.BySubject && (l.Builder.IsEmpty() || l.Builder.Text == StrimziOAuthBuilder):
+		return AuthToken
 	case !l.Builder.IsEmpty():
 		return AuthUnknown
 	default:
@@ -215,6 +226,7 @@ func (c *Config) readListener(address workload.Listener, bound bool) Listener {
 		if mechanisms := c.ForListener(l.Name, MechanismsProperty); !mechanisms.Unknown {
 			l.Mechanisms = strings.ToUpper(strings.Join(mechanisms.List(), ","))
 		}
+		l.Tokens = ReadTokens(l.Mechanisms, func(name string) Value { return c.ForListener(l.Name, name) })
 	}
 	if l.Certain {
 		l.Auth = AuthOf(l.Protocol, l.Certificate)

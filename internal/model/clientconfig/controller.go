@@ -42,6 +42,8 @@ type ControllerCluster struct {
 	Name      string `json:"name"`
 	Namespace string `json:"namespace"`
 	Bootstrap string `json:"bootstrap"`
+	// Identity is mesh, token or both. Empty means mesh.
+	Identity string `json:"identity"`
 }
 
 // ParseController returns nil if the text is not a config file of the Roles controller.

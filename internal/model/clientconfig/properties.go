@@ -26,6 +26,7 @@ var propertyNames = []struct {
 }{
 	{property: "group.id", suffixes: [][]string{{"group", "id"}, {"groupid"}, {"consumer", "group"}, {"kafka", "group"}}},
 	{property: "application.id", suffixes: [][]string{{"application", "id"}, {"applicationid"}}},
+	{property: "processing.guarantee", suffixes: [][]string{{"processing", "guarantee"}, {"processingguarantee"}}},
 	{property: "transactional.id", suffixes: [][]string{{"transactional", "id"}, {"transactionalid"}}},
 	{property: "transactional.id", suffixes: [][]string{{"transaction", "id", "prefix"}, {"transactionidprefix"}}, prefix: true},
 }
@@ -33,7 +34,7 @@ var propertyNames = []struct {
 // clientWords tell KAFKA_GROUP_ID from the ID of any other group.
 var clientWords = setOf("kafka consumer producer streams")
 
-// ReadProperties returns the group, application and transactional IDs in the config of a pod.
+// ReadProperties returns the group, application and transactional IDs and the processing guarantee in the config of a pod.
 func (r *Reader) ReadProperties(ctx context.Context, pod *document.Node, processes []*workload.Process) map[string]Property {
 	r.properties = map[string]Property{}
 	r.ReadPod(ctx, pod, processes)

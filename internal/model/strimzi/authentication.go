@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -25,9 +26,6 @@ func AnonymousListeners(kafka *document.Node) (open []*document.Node) {
 	}
 	return open
 }
-
-// oauthBuilder is the principal builder that Strimzi configures for the type oauth.
-const oauthBuilder = "io.strimzi.kafka.oauth.server.OAuthKafkaPrincipalBuilder"
 
 // ReadListener returns the Kafka listener that Strimzi generates for an item of spec.kafka.listeners. It
 // has the name that the resource gives it.
@@ -48,10 +46,16 @@ func ReadListener(kafka, listener *document.Node) broker.Listener {
 	}
 	switch config := authentication.Get("listenerConfig"); authentication.Get("type").Text() {
 	case "oauth":
-		l.Builder.Text = oauthBuilder
+		l.Builder.Text, l.Tokens = broker.StrimziOAuthBuilder, oauthTokens(authentication)
 	case "custom":
 		class := cmp.Or(config.Get(broker.PrincipalBuilderProperty), kafka.At("spec", "kafka", "config", broker.PrincipalBuilderProperty))
 		l.Builder = broker.CustomBuilder(broker.Value{Text: class.Text()})
+		if l.UsesSASL() {
+			l.Tokens = broker.ReadTokens(l.Mechanisms, func(name string) broker.Value {
+				value := cmp.Or(config.Get(name), kafka.At("spec", "kafka", "config", name))
+				return broker.Value{Text: strings.TrimSpace(value.Text()), Set: value != nil, Place: script.At(value)}
+			})
+		}
 		switch {
 		case l.MeshIdentity:
 			l.Certificate = mesh.Yes
@@ -63,6 +67,20 @@ func ReadListener(kafka, listener *document.Node) broker.Listener {
 	}
 	l.Auth = broker.AuthOf(l.Protocol, l.Certificate)
 	return l
+}
+
+// oauthOptions maps the fields of the authentication type oauth, which Strimzi 1.0 removed, to JAAS options.
+var oauthOptions = map[string]string{
+	"validIssuerUri": "oauth.valid.issuer.uri", "jwksEndpointUri": "oauth.jwks.endpoint.uri", "userNameClaim": "oauth.username.claim", "userNamePrefix": "oauth.username.prefix",
+	"checkAudience": "oauth.check.audience", "clientId": "oauth.client.id", "customClaimCheck": "oauth.custom.claim.check",
+}
+
+func oauthTokens(authentication *document.Node) *broker.Tokens {
+	options := map[string]string{}
+	for _, field := range authentication.Entries() {
+		options[oauthOptions[field.Key]] = script.Scalar(field)
+	}
+	return broker.StrimziTokens(options, script.At(authentication.Get("type")))
 }
 
 // Authenticates reports whether a listener of a Kafka resource authenticates every client. The type custom

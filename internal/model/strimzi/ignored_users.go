@@ -18,7 +18,17 @@ const (
 	IgnoredUsersVariable = "STRIMZI_IGNORED_USERS_PATTERN"
 	// AllServiceAccounts is the pattern that matches every SPIFFE ID.
 	AllServiceAccounts = "spiffe://.*"
+	// allTokens is that for the subject of every service account token.
+	allTokens = "system:serviceaccount:.*"
 )
+
+// PatternFor returns the pattern that matches a principal and the other service accounts of its kind.
+func PatternFor(principal string) string {
+	if strings.HasPrefix(principal, "User:"+strings.TrimSuffix(allTokens, ".*")) {
+		return allTokens
+	}
+	return AllServiceAccounts
+}
 
 // ManagesACLs reports whether a Kafka resource has a User Operator that deletes the ACLs of
 // users without a KafkaUser.
