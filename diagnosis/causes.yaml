@@ -265,6 +265,11 @@ denied:
   rules: [mesh/client-cut-off]
   look: kubectl get authorizationpolicies -A
   shows: the policy named in the log line, with action DENY
+no-rest-role:
+  title: No Role allows this request to Kafka Connect or a schema registry
+  look: sluice can-i write subject SUBJECT --as deploy/CLIENT
+  shows: the answer no, and the command that prints the missing Role
+  fix: Apply that Role. If a Role exists, list the server's policy in rbacSync.restPolicies.
 shared-port:
   title: Two Services or ServiceEntries without addresses share a port
   look: kubectl get services,serviceentries -A
@@ -362,6 +367,10 @@ new-client:
   fix: Upgrade the broker, or use a Kafka 3 client.
 idle-limit:
   rules: [identity/limit-for-nobody]
+open-rest-api:
+  rules: [security/rest-api-open]
+plaintext-token:
+  rules: [security/token-over-plaintext]
 no-secret:
   title: The Secret has not been created
   look: kubectl get secrets -A

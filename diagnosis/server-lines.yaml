@@ -139,6 +139,14 @@
   says: The broker now applies the client limits in this file.
   normal: whenever the file changes; look further only if a client is not limited
   causes: [idle-limit]
+- lines: ['"DELETE /connectors/...HTTP/1.1" 204']
+  says: A client deleted a connector. Kafka Connect does not log who it was.
+  normal: when its owner did so
+  causes: [open-rest-api]
+- lines: ['"securityProtocol":"SASL_PLAINTEXT","principal":"User:system:serviceaccount:']
+  says: A client sent its service account token to a listener without TLS.
+  normal: when the mesh encrypts the connection
+  causes: [plaintext-token]
 - lines: ['secret "..." not found']
   says: A pod references a Secret that does not exist.
   causes: [no-secret, no-cluster, far-cluster]

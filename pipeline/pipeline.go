@@ -18,6 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
 	"github.com/sluice-dev/sluice/internal/rules/koperatorfacts"
 	"github.com/sluice-dev/sluice/internal/rules/rolefacts"
+	"github.com/sluice-dev/sluice/internal/rules/tokenfacts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/operators"
@@ -218,7 +219,7 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 	}
 	w.Creating, w.AwaitsIdentity = request.Creating, awaitsIdentity
 	identity := p.checkIdentity(ctx, &request, w, state)
-	problems := slices.Concat(request.Endings.of(request.Root, w.Object), identity.Problems, unpatched)
+	problems := slices.Concat(request.Endings.of(request.Root, w.Object), identity.Problems, unpatched, tokenfacts.OfWorkload(ctx, w, state))
 	if request.Facts {
 		result.Sheets = append(policies.Facts(ctx, w, state, missing...), policies.FactsOf(problems)...)
 	}
@@ -264,7 +265,8 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
 	home := facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}
 	kafkaRules := rolefacts.Of(ctx, home, p.surroundings, p.settings.Roles.Namespaces)
-	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, unpatched, kafkaRules, koperatorfacts.Of(ctx, home))
+	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, unpatched, kafkaRules,
+		koperatorfacts.Of(ctx, home), tokenfacts.OfResource(ctx, home, p.surroundings))
 	missing, err := p.missingForResource(ctx, request)
 	if err != nil {
 		return result, err

@@ -12,13 +12,14 @@ import (
 	"github.com/sluice-dev/sluice/internal/rules/koperatorfacts"
 	"github.com/sluice-dev/sluice/internal/rules/restfacts"
 	"github.com/sluice-dev/sluice/internal/rules/rolefacts"
+	"github.com/sluice-dev/sluice/internal/rules/tokenfacts"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // classes lists all fact classes. A rule can use the facts in the table of its subject's class.
 var classes = slices.Concat(pods.Classes, objects.Classes, []facts.Class{
-	rolefacts.Class, rolefacts.ClusterClass, rolefacts.DelegationClass, featurefacts.Class, koperatorfacts.Class, restfacts.Class,
+	rolefacts.Class, rolefacts.ClusterClass, rolefacts.DelegationClass, featurefacts.Class, koperatorfacts.Class, restfacts.Class, tokenfacts.Class,
 })
 
 // Classes returns all classes, processes first.

@@ -292,6 +292,14 @@ rest_api := {
 	"rest_reason": "",
 }
 
+token_listener := {
+	"subject": "token-listener",
+	"listener": "TOKENS",
+	"token_handler": "kafka",
+	"token_audience": "checked",
+	"token_encryption": "tls",
+}
+
 kafka_rule := {
 	"subject": "kafka-rule",
 	"unreadable": "",

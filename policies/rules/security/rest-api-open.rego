@@ -10,7 +10,7 @@ package sluice.security
 #   severity: warning
 #   subjects: [rest-api]
 #   modes: [sidecar, ambient, none]
-#   about: [rest_protection]
+#   about: [rest_resource, rest_protection]
 #   since: "0.3"
 #   proves: open-access
 #   symptom: |
@@ -28,9 +28,11 @@ package sluice.security
 findings contains {
 	"rule": "security/rest-api-open",
 	"fact": "rest_protection",
-	"message": sprintf("any pod can %s on port %d%s: %s", [rest_harm[input.rest_resource], input.rest_port, rest_unless[input.rest_all_policies], input.rest_reason]),
+	"message": sprintf("any pod can %s on port %d%s: %s", [harm[input.rest_resource], input.rest_port, unless[input.rest_all_policies], input.rest_reason]),
 } if {
 	input.rest_protection == "none"
+	harm := {"connector": "run connectors with this worker's Kafka permissions", "subject": "change or delete any subject"}
+	unless := {true: "", false: ", unless a policy in other files prevents it"}
 }
 
 findings contains {
@@ -45,11 +47,8 @@ findings contains {
 	"rule": "security/rest-api-open",
 	"fact": "rest_protection",
 	"severity": "info",
-	"message": sprintf("it is unknown whether any pod can %s on port %d: %s", [rest_harm[input.rest_resource], input.rest_port, input.rest_reason]),
+	"message": sprintf("it is unknown whether any pod can %s on port %d: %s", [harm[input.rest_resource], input.rest_port, input.rest_reason]),
 } if {
 	input.rest_protection == "unknown"
+	harm := {"connector": "run connectors with this worker's Kafka permissions", "subject": "change or delete any subject"}
 }
-
-rest_harm := {"connector": "run connectors with this worker's Kafka permissions", "subject": "change or delete any subject"}
-
-rest_unless := {true: "", false: ", unless a policy in other files prevents it"}
