@@ -9,6 +9,7 @@ import (
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
+	authenticationv1 "k8s.io/api/authentication/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
@@ -26,7 +27,7 @@ const RequestTimeout = 10 * time.Second
 // shared and must not be modified. It is built on first use, so offline commands do not pay for it.
 var Scheme = sync.OnceValue(func() *runtime.Scheme {
 	scheme := runtime.NewScheme()
-	groups := runtime.NewSchemeBuilder(corev1.AddToScheme, appsv1.AddToScheme, admissionregistrationv1.AddToScheme, eventsv1.AddToScheme, coordinationv1.AddToScheme)
+	groups := runtime.NewSchemeBuilder(corev1.AddToScheme, appsv1.AddToScheme, admissionregistrationv1.AddToScheme, eventsv1.AddToScheme, coordinationv1.AddToScheme, authenticationv1.AddToScheme)
 	utilruntime.Must(groups.AddToScheme(scheme))
 	return scheme
 })

@@ -21,7 +21,7 @@ import (
 // Connection is a Kafka client whose only way to the brokers is port-forward.
 type Connection struct {
 	*kafka.Client
-	// Principal is who the client acts as on a listener with mesh identity, and empty on others.
+	// Principal is who the client acts as with mesh identity or a requested token, and otherwise empty.
 	Principal string
 	// Notice tells the user what access the connection has.
 	Notice string
@@ -69,11 +69,11 @@ func (c *Cluster) Connect(ctx context.Context, security kafka.Options, wanted st
 	// A ready broker is more likely to have current metadata, so it is asked first. During a
 	// migration to mesh identity, so is one that has it: on the others, the client is anonymous.
 	slices.SortStableFunc(running, func(a, b *Broker) int { return cmp.Compare(a.rank(), b.rank()) })
-	options := kafka.Options{TLS: security.TLS, SASL: security.SASL, ServerNames: map[string]string{}}
+	options := kafka.Options{TLS: security.TLS, SASL: security.SASL, NeedsToken: security.NeedsToken, ServerNames: map[string]string{}}
 	connection, routes := &Connection{}, map[string]route{}
 	var secret string
 	for _, broker := range running {
-		chosen, err := broker.chooseListener(wanted, security.Protocol())
+		chosen, err := broker.chooseListener(wanted, security)
 		if err != nil {
 			return nil, &listenerError{err}
 		}
@@ -85,11 +85,16 @@ func (c *Cluster) Connect(ctx context.Context, security kafka.Options, wanted st
 				}
 			}
 			id, principal := broker.administrator()
-			if connection.Principal == "" {
-				connection.Principal, connection.Notice = principal, c.identityNotice(broker, principal)
-				connection.remedy = broker.remedyFor(principal)
-			}
+			connection.actAs(c, broker, principal)
 			to.header = header(id.String(), secret)
+		}
+		if chosen.tokens != nil && options.SASL == nil {
+			principal, source, err := broker.tokenSource(config, chosen)
+			if err != nil {
+				return nil, &listenerError{err}
+			}
+			options.UseToken(source)
+			connection.actAs(c, broker, principal)
 		}
 		if connection.Notice == "" {
 			connection.remedy = broker.remedyFor("")
@@ -118,6 +123,13 @@ func (c *Cluster) Connect(ctx context.Context, security kafka.Options, wanted st
 		return nil, err
 	}
 	return connection, nil
+}
+
+// actAs records the first principal that the connection assumes.
+func (c *Connection) actAs(cluster *Cluster, broker *Broker, principal string) {
+	if c.Principal == "" {
+		c.Principal, c.Notice, c.remedy = principal, cluster.identityNotice(broker, principal), broker.remedyFor(principal)
+	}
 }
 
 func (b *Broker) rank() (rank int) {

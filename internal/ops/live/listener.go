@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/workload"
@@ -22,6 +23,8 @@ const meshIdentity = "mesh identity"
 type listener struct {
 	workload.Listener
 	protocol string
+	// tokens is nil unless its clients are named after their service account tokens.
+	tokens *broker.Tokens
 }
 
 func (l listener) String() string {
@@ -45,6 +48,9 @@ func (b *Broker) listeners() (all []listener) {
 	var internal []listener
 	for _, each := range configured {
 		one := listener{Listener: each.Listener, protocol: each.Protocol}
+		if each.PrincipalFrom() == broker.AuthToken {
+			one.tokens = each.Tokens
+		}
 		if each.MeshIdentity || slices.Contains(labeled, each.Port) { // the label is there even if the config cannot be read
 			one.protocol = meshIdentity
 		}
@@ -60,14 +66,21 @@ func (b *Broker) listeners() (all []listener) {
 }
 
 // chooseListener returns the listener with the wanted name or port, if set, that a client with that
-// security protocol can use. A client without TLS and SASL prefers mesh identity.
-func (b *Broker) chooseListener(wanted, protocol string) (listener, error) {
-	all := b.listeners()
+// security can use. A client without TLS and SASL prefers mesh identity, and uses a token last.
+func (b *Broker) chooseListener(wanted string, security kafka.Options) (listener, error) {
+	all, protocol := b.listeners(), security.Protocol()
+	usesToken := security.NeedsToken || security.SASL != nil && security.SASL.Name() == "OAUTHBEARER"
 	candidates := slices.DeleteFunc(slices.Clone(all), func(l listener) bool {
 		return wanted != "" && !strings.EqualFold(l.Name, wanted) && strconv.Itoa(l.Port) != wanted
 	})
 	if port, err := strconv.ParseUint(wanted, 10, 16); err == nil && port > 0 && len(candidates) == 0 {
 		return listener{Listener: workload.Listener{Port: int(port)}}, nil
+	}
+	forTokens := slices.IndexFunc(candidates, func(l listener) bool {
+		return l.tokens != nil && strings.TrimPrefix(l.protocol, "SASL_") == strings.TrimPrefix(protocol, "SASL_")
+	})
+	if usesToken && forTokens >= 0 {
+		return candidates[forTokens], nil
 	}
 	usable := []string{protocol, ""}
 	if protocol == "PLAINTEXT" {
@@ -79,6 +92,8 @@ func (b *Broker) chooseListener(wanted, protocol string) (listener, error) {
 		}
 	}
 	switch {
+	case forTokens >= 0 && security.SASL == nil:
+		return candidates[forTokens], nil
 	case len(all) == 0:
 		return listener{}, fmt.Errorf("cannot determine the listeners of %s; check the permission to get its ConfigMaps, or pass a port with --listener", b.Object)
 	case len(candidates) == 0:

@@ -1,12 +1,15 @@
 package live
 
 import (
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+	"github.com/twmb/franz-go/pkg/sasl/plain"
+	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document/documenttest"
@@ -67,6 +70,35 @@ func TestChoosingACluster(t *testing.T) {
 	}
 }
 
+// securityOf returns the options of a client with a password, if the protocol has SASL.
+func securityOf(protocol string) (options kafka.Options) {
+	if strings.HasSuffix(protocol, "SSL") {
+		options.TLS = &tls.Config{}
+	}
+	if strings.HasPrefix(protocol, "SASL") {
+		options.SASL = plain.Auth{}.AsMechanism()
+	}
+	return options
+}
+
+func TestATokenIsOnlyRequestedInTheBrokersNamespace(t *testing.T) {
+	for superUsers, want := range map[string]string{
+		"User:system:serviceaccount:kube-system:admin;User:system:serviceaccount:events:ops": "User:system:serviceaccount:events:ops",
+		"User:system:serviceaccount:kube-system:admin":                                       "",
+	} {
+		b := brokerPod(t, "events/kafka", "", "super.users="+superUsers, "listeners=USERS://:9092,TOKENS://:9093", "listener.security.protocol.map=USERS:SASL_SSL,TOKENS:SASL_SSL",
+			"listener.name.tokens.sasl.enabled.mechanisms=OAUTHBEARER", "sasl.oauthbearer.expected.issuer=https://kubernetes.default.svc",
+			"listener.name.tokens.oauthbearer.sasl.server.callback.handler.class=org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler")
+		chosen, err := b.chooseListener("", kafka.Options{TLS: &tls.Config{}, NeedsToken: true})
+		if err != nil || chosen.Name != "TOKENS" {
+			t.Fatalf("chose %s, with the error %v", chosen, err)
+		}
+		if principal, _, err := b.tokenSource(&rest.Config{}, chosen); principal != want || (err != nil) != (want == "") {
+			t.Errorf("%s: acts as %q, with the error %v", superUsers, principal, err)
+		}
+	}
+}
+
 func TestChoosingAListener(t *testing.T) {
 	b := brokerPod(t, "events/kafka", "sluice.dev/identity-9090: mesh, sluice.dev/identity-9095: mesh",
 		"listeners=CONTROLLER://:9090,REPLICATION://:9091,OPEN://:9092,TLS://:9093,MESH://:9095", "advertised.listeners=TLS://tls.example.org:443",
@@ -83,7 +115,7 @@ func TestChoosingAListener(t *testing.T) {
 		{"", "SASL_SSL", "sets security.protocol=SASL_SSL, but"},
 		{"mesh", "SSL", "sets security.protocol=SSL, but"},
 	} {
-		chosen, err := b.chooseListener(test.wanted, test.protocol)
+		chosen, err := b.chooseListener(test.wanted, securityOf(test.protocol))
 		got := chosen.String() + " as " + b.serverName(chosen)
 		if err != nil {
 			got = err.Error()
