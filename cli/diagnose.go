@@ -195,7 +195,7 @@ func (d *diagnoser) remedy(line diagnosis.Line, acl string) string {
 	case !ok:
 	case missing.Principal == d.controller && missing.Resource == access.Cluster:
 		return "sluice acl allow-controller --live"
-	case strings.HasSuffix(missing.Principal, "/sa/default"):
+	case strings.HasSuffix(missing.Principal, "/sa/default"), strings.HasSuffix(missing.Principal, ":default"):
 		// A grant would reach every pod in the namespace that names no account.
 		return "kubectl set serviceaccount deployment/CLIENT ACCOUNT   # then grant access to that account, not to default"
 	default:

@@ -17,6 +17,8 @@ import (
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/sluice-dev/sluice/internal/kafka/kafkatest"
 )
 
 var update = flag.Bool("update", false, "update the expected output in the scripts")
@@ -43,6 +45,10 @@ func TestScripts(t *testing.T) {
 			"encode":     encode,
 			"gzip":       compress,
 			"brokenpipe": brokenPipe,
+			// broker sets $BROKER to the address of a new stand-in that stores ACLs.
+			"broker": func(ts *testscript.TestScript, _ bool, _ []string) {
+				ts.Setenv("BROKER", kafkatest.Start(t, kafkatest.StoreACLs("test")))
+			},
 		},
 	})
 }

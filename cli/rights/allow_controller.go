@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/webhook"
 )
@@ -45,7 +46,10 @@ Exit codes:
   # Preview the change on one of several Kafka clusters
   sluice acl allow-controller --live --cluster kafka/events --dry-run
 
-  # Grant access to a controller that authenticates with SASL
+  # Grant access to a controller that authenticates with its token
+  sluice acl allow-controller --live --identity token
+
+  # Grant access to a controller that authenticates with a password
   sluice acl allow-controller --principal User:sluice \
     --bootstrap events.kafka:9093 --command-config admin.properties`,
 		Args:                  cobra.NoArgs,
@@ -75,15 +79,9 @@ func (o *allowControllerOptions) run(ctx context.Context) (err error) {
 		return err
 	}
 	if o.principal == "" {
-		if o.brokers.live && o.BrokersNaming == nil {
-			return fmt.Errorf("the brokers of %s do not use mesh identity, or their trust domain is unknown; name the controller with --principal", o.brokers.chosen)
-		}
-		naming, err := o.AccountNaming(&inventory.Set{Inventory: &inventory.Inventory{}}, "")
-		if err != nil {
+		if o.principal, err = o.controllerPrincipal(); err != nil {
 			return err
 		}
-		namespace, name, _ := strings.Cut(o.account, "/")
-		o.principal = naming(namespace, name)
 	}
 	o.principal = withType(o.principal)
 	var wanted []access.Binding
@@ -96,6 +94,24 @@ func (o *allowControllerOptions) run(ctx context.Context) (err error) {
 		return fmt.Errorf("--principal: %w", err)
 	}
 	return o.apply(ctx, &inventory.Set{Bindings: wanted, Inventory: &inventory.Inventory{}})
+}
+
+// controllerPrincipal returns that of the controller's service account. Its mesh identity comes first.
+func (o *allowControllerOptions) controllerPrincipal() (string, error) {
+	namespace, name, _ := strings.Cut(o.account, "/")
+	switch {
+	case o.Identity == satoken.Both:
+		return "", errors.New("the controller authenticates in one way; pass --identity token if it has a tokenAudience, and otherwise --identity mesh")
+	case cmp.Or(o.Identity, o.BrokersIdentity) == satoken.Token:
+		return satoken.Principal(namespace, name), nil
+	case o.brokers.live && o.BrokersNaming == nil:
+		return "", fmt.Errorf("the brokers of %s do not use mesh identity, or their trust domain is unknown; name the controller with --principal", o.brokers.chosen)
+	}
+	naming, err := o.AccountNaming(&inventory.Set{Inventory: &inventory.Inventory{}}, "")
+	if err != nil {
+		return "", err
+	}
+	return naming(namespace, name), nil
 }
 
 // controllerAccount returns the controller's service account as NAMESPACE/NAME. With --live it does

@@ -132,6 +132,7 @@ func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 	if err != nil {
 		return err
 	}
+	o.keepEarlierNames(wanted, current)
 	open, known := s.config.AllowIfNone, true
 	mayBeOpen := sync.OnceValue(func() bool {
 		open, known = s.allowIfNone(ctx, current)
@@ -166,6 +167,27 @@ func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 	unapplied := o.reportWithheld(plan)
 	_, err = fmt.Fprintf(o.Stderr, "%s: %s\n", s.name, o.summary(plan))
 	return errors.Join(err, unapplied)
+}
+
+// keepEarlierNames leaves out the principals of tokens if these Roles were applied to mesh identities alone, so
+// that upgrading Sluice in a pipeline grants nothing.
+func (o *applyOptions) keepEarlierNames(wanted *inventory.Set, current []access.Binding) {
+	if wanted.WithoutTokens == nil {
+		return
+	}
+	earlier, accounts := wanted.WithoutTokens()
+	exists := map[access.Binding]bool{}
+	for _, b := range current {
+		exists[b] = true
+	}
+	added := inventory.Without(wanted.Bindings, earlier)
+	applied := func(b access.Binding) bool {
+		return exists[b] && (o.sync.Owner == "" || exists[b.Receipt(o.sync.Owner)])
+	}
+	if len(added) > 0 && !slices.ContainsFunc(added, applied) && slices.ContainsFunc(earlier, func(b access.Binding) bool { return accounts[b.Principal] && exists[b] }) {
+		wanted.Bindings = earlier
+		o.Warn(fmt.Errorf("the brokers accept service account tokens, but these Roles were applied to mesh identities alone; to grant to %s too, pass --identity both or --identity token", added[0].Principal))
+	}
 }
 
 // reportWithheld warns of the ACLs that are withheld on purpose, and returns an error for those that

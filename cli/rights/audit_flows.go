@@ -32,7 +32,7 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 	sources := make([]flow.Source, len(clusters))
 	for i, one := range clusters {
 		r := &aclOptions{App: a, brokers: brokerFlags{live: true, chosen: one}}
-		r.Selection = inventory.Selection{Cluster: one.String(), BrokersNamespace: one.Namespace, BrokersNaming: one.Naming()}
+		r.Selection = inventory.Selection{Cluster: one.String(), BrokersNamespace: one.Namespace, BrokersNaming: one.Naming(), BrokersIdentity: one.Identity()}
 		source := &sources[i]
 		*source = describeCluster(one)
 		if source.Open || source.Unknown != "" {

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
@@ -67,10 +68,10 @@ func parseAs(text, namespace string) (objectref.Ref, error) {
 	}
 }
 
-// withType adds the type to a SPIFFE ID. Kafka would split it at its own colon, and no client has the
-// type spiffe.
+// withType adds the type to a SPIFFE ID or a token's subject. Kafka would split it at its own colon, and
+// no client has the type spiffe or system.
 func withType(principal string) string {
-	if strings.HasPrefix(principal, "spiffe://") {
+	if strings.HasPrefix(principal, "spiffe://") || strings.HasPrefix(principal, "system:serviceaccount:") {
 		return "User:" + principal
 	}
 	return principal
@@ -138,7 +139,7 @@ func (q *canIOptions) checkAccount(all *inventory.Set) error {
 	case !identity.IsAccount(account.Namespace + "/" + account.Name):
 		return fmt.Errorf("%q is not the namespace and name of a service account", account.Namespace+"/"+account.Name)
 	case len(found) > 0 || slices.ContainsFunc(all.Bindings, func(b access.Binding) bool {
-		return strings.HasSuffix(b.Principal, "/ns/"+account.Namespace+"/sa/"+account.Name)
+		return strings.HasSuffix(b.Principal, "/ns/"+account.Namespace+"/sa/"+account.Name) || b.Principal == satoken.Principal(account.Namespace, account.Name)
 	}):
 	case inv.Limited != nil && account.Namespace != inv.Limited.Namespace:
 	case !inv.HasNamespace(account.Namespace) && inv.Services != nil:

@@ -19,7 +19,7 @@ type clientProperties map[string]workload.Setting
 
 var (
 	// clientProperty matches the names of common properties of Kafka's clients.
-	clientProperty = regexp.MustCompile(`^(acks|clusters|retries|(application|auto|batch|bootstrap|client|compression|config|enable|fetch|group|isolation|key|linger|max|metadata|` +
+	clientProperty = regexp.MustCompile(`^(acks|clusters|retries|(application|auto|batch|bootstrap|client|compression|config|enable|fetch|group|isolation|kafkastore|key|linger|max|metadata|` +
 		`processing|request|sasl|security|session|ssl|transactional|value)\.[a-z0-9.]+)$`)
 	// placeholder matches the syntax of config providers, shells and template engines.
 	placeholder = regexp.MustCompile(`[$#][{(]|\{\{|\$[A-Z_][A-Z0-9_]+\b`)

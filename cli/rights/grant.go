@@ -244,8 +244,8 @@ func (g *grantOptions) grantee(all *inventory.Set) (string, error) {
 	switch {
 	case g.client.IsAccount():
 		g.account = accountSubject(g.client.Namespace, g.client.Name)
-		if len(inv.Listeners) > 0 && !slices.ContainsFunc(inv.Listeners, mayUseMesh) {
-			g.Warn(errors.New("the brokers do not use mesh identity, so a grant to a service account has no effect until it is enabled"))
+		if len(inv.Listeners) > 0 && !slices.ContainsFunc(inv.Listeners, mayKnowAccounts) {
+			g.Warn(errors.New("the brokers do not use mesh identity or tokens, so a grant to a service account has no effect until one is enabled"))
 		}
 		if err := g.checkAccount(all); err != nil {
 			return "", fmt.Errorf("--as: %w", err)
@@ -267,21 +267,21 @@ func (g *grantOptions) grantee(all *inventory.Set) (string, error) {
 	}
 	// A client may be granted access before it has a sidecar, or without the brokers' manifests.
 	endpoints := inv.EndpointsOf(client, links.Address(g.to))
-	if slices.ContainsFunc(endpoints, func(to inventory.Endpoint) bool { return !mayUseMesh(*to.Listener) }) ||
-		len(inv.Listeners) > 0 && (!slices.ContainsFunc(inv.Listeners, mayUseMesh) || len(endpoints) == 0 && g.to.Host != "") {
+	if slices.ContainsFunc(endpoints, func(to inventory.Endpoint) bool { return !mayKnowAccounts(*to.Listener) }) ||
+		len(inv.Listeners) > 0 && (!slices.ContainsFunc(inv.Listeners, mayKnowAccounts) || len(endpoints) == 0 && g.to.Host != "") {
 		return "", unknown
 	}
 	account := objectref.AccountOf(client.Account())
 	if account.Namespace == "" {
 		return "", fmt.Errorf("the namespace of %s is unknown; set it with --namespace", client.Object)
 	}
-	g.Warn(fmt.Errorf("granting to the service account of %s, which counts only if it connects with mesh identity: %s", client.Object, strings.TrimPrefix(unknown.Error(), "--as: ")))
+	g.Warn(fmt.Errorf("granting to the service account of %s, which counts only if it connects with mesh identity or its token: %s", client.Object, strings.TrimPrefix(unknown.Error(), "--as: ")))
 	g.account = accountSubject(account.Namespace, account.Name)
 	return "", nil
 }
 
-func mayUseMesh(listener pods.ClientListener) bool {
-	return listener.By == pods.KnownByMesh || listener.By == pods.KnownUnseen
+func mayKnowAccounts(listener pods.ClientListener) bool {
+	return inventory.KnowsAccounts(&listener) || listener.By == pods.KnownUnseen
 }
 
 func (g *grantOptions) writeManifest(manifest string) error {

@@ -39,6 +39,7 @@ func (r *aclOptions) findBrokers(ctx context.Context) error {
 	}
 	r.brokers.roleNamespaces = settings.Roles.Namespaces
 	r.brokers.chosen, r.BrokersNamespace, r.BrokersNaming = chosen, chosen.Namespace, chosen.Naming()
+	r.BrokersIdentity = chosen.Identity()
 	return nil
 }
 

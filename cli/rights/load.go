@@ -173,7 +173,7 @@ func (q *canIOptions) listenersInUse(inv *inventory.Inventory) (used []*pods.Cli
 		ofUser := func(grant inventory.Source) bool {
 			return grant.Object.Name == q.User && grant.Cluster == listener.Cluster && (q.UserNamespace == "" || grant.Object.Namespace == q.UserNamespace)
 		}
-		if q.User == "" && listener.By == pods.KnownByMesh || q.User != "" && slices.ContainsFunc(inv.Grants, ofUser) {
+		if q.User == "" && inventory.KnowsAccounts(listener) || q.User != "" && slices.ContainsFunc(inv.Grants, ofUser) {
 			used = append(used, listener)
 		}
 	}

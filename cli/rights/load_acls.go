@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/fileargs"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -76,8 +77,19 @@ func (r *aclOptions) clusterFlags(command *cobra.Command) {
 	flags.BoolVar(&r.AllowIfNone, "allow-if-none", false, "assume the brokers set allow.everyone.if.no.acl.found=true")
 	flags.StringVarP(&r.Namespace, "namespace", "n", "", "`NAMESPACE` for objects that do not specify one")
 	flags.StringVar(&r.TrustDomain, "trust-domain", "", "mesh trust `DOMAIN` of the service accounts in RoleBindings (default: that of the brokers, or cluster.local)")
+	r.identityFlag(command)
 	r.ExcludeFlag(command)
 	r.EnvironmentFlags(command)
+}
+
+func (r *aclOptions) identityFlag(command *cobra.Command) {
+	command.Flags().Func("identity", "principals of a service account: `mesh|token|both` (default: as for the controller, or the brokers' listeners)", func(text string) error {
+		if r.Identity = satoken.Identity(text); r.Identity != satoken.Mesh && !r.Identity.HasTokens() {
+			return errors.New("use mesh, token or both")
+		}
+		return nil
+	})
+	_ = command.RegisterFlagCompletionFunc("identity", cobra.FixedCompletions([]string{"mesh", "token", "both"}, cobra.ShellCompDirectiveNoFileComp))
 }
 
 // printWarnings prints the unknown settings that may allow more than the ACLs do.

@@ -14,6 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -36,8 +38,9 @@ func principalCommand(a *app.App) *cobra.Command {
 		Use:   "principal [CLIENT...] [FILE|DIRECTORY|-...]",
 		Short: "Show the Kafka principal a workload authenticates as",
 		Long: `Show the Kafka principal that a workload authenticates as, for use in ACLs,
-quotas and super.users. With mesh identity it is the client's service account.
-Otherwise it is the certificate subject, the SASL user, or User:ANONYMOUS.
+quotas and super.users. With mesh identity or tokens it is the client's service
+account. Otherwise it is the certificate subject, the SASL user, or
+User:ANONYMOUS.
 
 CLIENT is KIND/NAME, such as deploy/checkout or sa/checkout, or NAMESPACE/NAME.
 Without one, all workloads are shown. Each has a line for every listener that
@@ -81,7 +84,8 @@ type principalJSON struct {
 	Principal string         `json:"principal,omitempty"`
 	Refused   bool           `json:"refused,omitempty"`
 	Because   string         `json:"because"`
-	byMesh    bool
+	// byAccount is true if the principal is that of its service account.
+	byMesh, byAccount bool
 }
 
 func (p *principalOptions) run(ctx context.Context, arguments []string) error {
@@ -109,25 +113,28 @@ func (p *principalOptions) run(ctx context.Context, arguments []string) error {
 	case len(selected) == 0:
 		return errors.New("no workloads found in the manifests")
 	case selected[0].client == nil && len(inv.Listeners) > 0:
-		return errors.New("a service account only has a principal on a listener with mesh identity, and none was found; name a workload instead")
+		return errors.New("a service account only has a principal on a listener with mesh identity or tokens, and none was found; name a workload instead")
 	default:
 		return emptyResultError(inv, p.to)
 	}
 }
 
-// accountPrincipals returns a service account's principal on each listener with mesh identity, or only
+// accountPrincipals returns a service account's principal on each listener that has one, or only
 // at to if that is set.
 func accountPrincipals(inv *inventory.Inventory, account verdict.Object, to app.Address) (all []principalJSON) {
 	selected := inv.EndpointsAt(topology.Origin{Namespace: account.Namespace}, links.Address(to))
 	for i := range inv.Listeners {
 		listener := &inv.Listeners[i]
-		if listener.By != pods.KnownByMesh || len(listener.Addresses) == 0 ||
+		if !inventory.KnowsAccounts(listener) || len(listener.Addresses) == 0 ||
 			to.Host != "" && !slices.ContainsFunc(selected, func(at inventory.Endpoint) bool { return at.Listener == listener }) {
 			continue
 		}
 		one := principalJSON{
 			Object: account, To: listener.Addresses[0].String(), Listener: listener.Listener,
 			Principal: inv.Naming(listener)(account.Namespace, account.Name), Because: "the mesh authenticates the service account of a pod in the mesh",
+		}
+		if listener.By == broker.AuthToken {
+			one.Because = "the listener validates the tokens of service accounts"
 		}
 		if !slices.Contains(all, one) {
 			all = append(all, one)
@@ -185,6 +192,8 @@ func principalsOf(inv *inventory.Inventory, client *pipeline.Client, to app.Addr
 			Object: client.Object, To: endpoint.To.String(), Listener: listener.Listener,
 			Principal: identity.Principal, Refused: identity.Refused, Because: identity.Because, byMesh: listener.By == pods.KnownByMesh,
 		}
+		account := objectref.AccountOf(client.Account())
+		one.byAccount = one.byMesh || one.Principal == satoken.Principal(account.Namespace, account.Name)
 		// Several StatefulSets may share a Service, and Strimzi pods spell listener names
 		// differently.
 		if !slices.ContainsFunc(all, func(other principalJSON) bool {
@@ -221,7 +230,7 @@ func hiddenEndpoints(inv *inventory.Inventory, client *pipeline.Client, to app.A
 func identityAt(inv *inventory.Inventory, client *pipeline.Client, listener *pods.ClientListener, to inventory.Endpoint) pipeline.ClientIdentity {
 	identity := pipeline.Arrive(client, listener, inv.Users())
 	switch account := objectref.AccountOf(client.Account()); {
-	case !inventory.IsReported(listener) || identity.Refused:
+	case !inventory.IsReported(listener) || identity.Refused || listener.By == broker.AuthToken:
 	case listener.By != pods.KnownByMesh || client.Sidecar() == mesh.No: // an ambient client depends on the brokers' pods
 		identity = pipeline.ClientIdentity{Because: hiddenBrokers(inv)}
 	case identity.Principal != "":

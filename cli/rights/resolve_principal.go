@@ -11,6 +11,8 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
+	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -71,43 +73,49 @@ func (q *canIOptions) workload(inv *inventory.Inventory, wanted objectref.Ref) (
 		return "", err
 	}
 	var principals []string
+	byAccount := true
 	for _, one := range principalsOf(inv, client, q.to) {
 		if one.Principal == "" {
 			return "", fmt.Errorf("cannot determine the principal of %[2]s at %[1]s: %[3]s", one.To, one.Object, one.Because)
 		}
 		principals, q.withoutMesh = append(principals, one.Principal), q.withoutMesh || !one.byMesh
+		byAccount = byAccount && one.byAccount
 	}
 	if len(principals) == 0 {
 		return "", emptyResultError(inv, q.to)
 	}
-	if account := objectref.AccountOf(client.Account()); !q.withoutMesh {
+	if account := objectref.AccountOf(client.Account()); byAccount {
 		q.account = accountSubject(account.Namespace, account.Name)
 	}
 	return only(principals)
 }
 
-// accountPrincipal returns the principal of a service account. Only listeners with mesh identity have one.
+// accountPrincipal returns the principal of a service account. Only listeners with mesh identity or tokens have one.
 func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name string) (string, error) {
-	var principals []string
-	var meshed []*pods.ClientListener
+	var named []*pods.ClientListener
 	var other *pods.ClientListener
 	for i := range inv.Listeners {
 		listener := &inv.Listeners[i]
 		if q.to.Host != "" && !slices.ContainsFunc(inv.EndpointsAt(topology.Origin{Namespace: namespace}, links.Address(q.to)), func(w inventory.Endpoint) bool { return w.Listener == listener }) {
 			continue
 		}
-		if listener.By == pods.KnownByMesh {
-			principals, meshed = append(principals, inv.Naming(listener)(namespace, name)), append(meshed, listener)
+		if listener.By == pods.KnownByMesh || listener.By == broker.AuthToken && q.IsChosen(inv, listener) {
+			named = append(named, listener)
 		} else {
 			other = listener
 		}
 	}
 	switch {
-	case len(principals) > 0:
-		if err := q.checkWorkloadsOf(inv, namespace, name, meshed); err != nil {
+	case len(named) > 0:
+		named = q.oneKind(inv, named, namespace, name)
+		if err := q.checkWorkloadsOf(inv, namespace, name, named); err != nil {
 			return "", err
 		}
-		q.account = accountSubject(namespace, name)
+		q.account, q.withoutMesh = accountSubject(namespace, name), named[0].By != pods.KnownByMesh
+		var principals []string
+		for _, listener := range named {
+			principals = append(principals, inv.Naming(listener)(namespace, name))
+		}
 		return only(principals)
 	case inv.Limited != nil && (other == nil || inventory.IsReported(other)):
 		return "", fmt.Errorf("the principal of service account %s/%s is unknown: %s", namespace, name, hiddenBrokers(inv))
@@ -116,8 +124,31 @@ func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name
 	case other.By == pods.KnownUnseen:
 		return "", fmt.Errorf("cannot determine how %s authenticates clients; specify the service account's principal with --principal", other.Brokers)
 	default:
-		return "", fmt.Errorf("%s does not use mesh identity, so service accounts have no principal; specify the client's principal with --principal", other.Brokers)
+		return "", fmt.Errorf("%s does not use mesh identity, so service accounts have no principal without a listener for their tokens; specify the client's principal with --principal", other.Brokers)
 	}
+}
+
+// oneKind keeps either the listeners with mesh identity or those for tokens. It keeps the latter if the
+// account's workloads refer only to them.
+func (q *canIOptions) oneKind(inv *inventory.Inventory, listeners []*pods.ClientListener, namespace, name string) []*pods.ClientListener {
+	kinds, used := map[pods.AuthMethod][]*pods.ClientListener{}, map[pods.AuthMethod]bool{}
+	for _, listener := range listeners {
+		kinds[listener.By] = append(kinds[listener.By], listener)
+	}
+	for _, client := range q.clients(inv) {
+		for _, to := range inv.Endpoints(client) {
+			used[to.Listener.By] = used[to.Listener.By] || slices.Contains(listeners, to.Listener)
+		}
+	}
+	switch {
+	case len(kinds) == 1:
+		return listeners
+	case used[broker.AuthToken] && !used[pods.KnownByMesh] || !slices.ContainsFunc(kinds[pods.KnownByMesh], func(l *pods.ClientListener) bool { return q.IsChosen(inv, l) }):
+		return kinds[broker.AuthToken]
+	case used[broker.AuthToken] || !used[pods.KnownByMesh]:
+		q.Warn(fmt.Errorf("the answer is for its mesh identity; with a token it is %s, so select that listener with --to", satoken.Principal(namespace, name)))
+	}
+	return kinds[pods.KnownByMesh]
 }
 
 // arrival is a workload's identity on one listener.

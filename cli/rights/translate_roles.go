@@ -107,8 +107,8 @@ func (t *rolesTranslation) read(ctx context.Context) (err error) {
 			t.listeners = append(t.listeners, &inv.Listeners[i])
 		}
 	}
-	t.naming, err = t.AccountNaming(t.all, place.KafkaNamespace())
-	return err
+	t.naming = place.Account
+	return nil
 }
 
 func (t *rolesTranslation) omit(m move, why string) {

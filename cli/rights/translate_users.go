@@ -173,7 +173,7 @@ func (t *rolesTranslation) sideEffects(m move) (notes []error) {
 	for _, client := range t.clientsOf(m.to) {
 		because := ""
 		for _, listener := range t.listeners {
-			if listener.By != pods.KnownByMesh {
+			if !inventory.KnowsAccounts(listener) {
 				continue
 			}
 			arrives := pipeline.Arrive(client, listener, nil)
@@ -183,7 +183,7 @@ func (t *rolesTranslation) sideEffects(m move) (notes []error) {
 			}
 		}
 		if because != "" && t.usage(client, m.from) != unused {
-			notes = append(notes, fmt.Errorf("keep %s, because %s may be unable to use mesh identity: %s", t.describe(m.from), client.Object, because))
+			notes = append(notes, fmt.Errorf("keep %s, because %s may be unable to use its service account: %s", t.describe(m.from), client.Object, because))
 		}
 	}
 	return notes

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 )
 
 // State says whether a permission was used.
@@ -151,8 +152,11 @@ func (t *Traffic) candidates(principal string) []Request {
 	return all
 }
 
-// Account returns the service account in a principal that is a SPIFFE ID.
+// Account returns the service account in a principal that is a SPIFFE ID or the subject of a token.
 func Account(principal string) (namespace, name string, ok bool) {
+	if namespace, name, ok = satoken.Account(principal); ok {
+		return namespace, name, true
+	}
 	id, isID := strings.CutPrefix(principal, "User:spiffe://")
 	_, path, _ := strings.Cut(id, "/ns/")
 	namespace, name, ok = strings.Cut(path, "/sa/")

@@ -92,8 +92,8 @@ func (inv *Inventory) writesTo(pod *Source, selected []*BrokerConfig) (mesh.Answ
 	}
 }
 
-// isChosen reports whether a listener belongs to the chosen Kafka cluster.
-func (sel *Selection) isChosen(inv *Inventory, listener *pods.ClientListener) bool {
+// IsChosen reports whether a listener belongs to the chosen Kafka cluster.
+func (sel *Selection) IsChosen(inv *Inventory, listener *pods.ClientListener) bool {
 	config := inv.ConfigOf(listener)
 	return config == nil || sel.MatchesCluster(config.Cluster)
 }

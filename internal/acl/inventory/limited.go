@@ -38,7 +38,7 @@ func (inv *Inventory) Limit(limited *Limits) {
 	for i := range limited.Status.Clusters {
 		c := &limited.Status.Clusters[i]
 		if !knowsController {
-			inv.Roles.manage(clientconfig.ControllerCluster{Name: c.Name, Namespace: c.Namespace, Bootstrap: strings.Join(c.Addresses, ",")})
+			inv.Roles.manage(clientconfig.ControllerCluster{Name: c.Name, Namespace: c.Namespace, Bootstrap: strings.Join(c.Addresses, ","), Identity: string(c.Identity)})
 		}
 		if !slices.ContainsFunc(visible, func(one *BrokerConfig) bool { return one.Cluster.Namespace == c.Namespace }) {
 			inv.addReported(c)
@@ -64,6 +64,8 @@ func (inv *Inventory) addReported(c *teamstatus.Cluster) {
 				listener := pods.ClientListener{Brokers: name, Listener: fmt.Sprint("on port ", at.Port), Port: at.Port, By: pods.KnownUnseen}
 				if c.MeshIdentity && c.CheckCurrent(time.Now()) == nil {
 					listener.By = pods.KnownByMesh
+				} else if c.Tokens && c.CheckCurrent(time.Now()) == nil {
+					listener.By = broker.AuthToken
 				}
 				byPort[at.Port], inv.Listeners = len(inv.Listeners), append(inv.Listeners, listener)
 			}
@@ -76,9 +78,9 @@ func (inv *Inventory) addReported(c *teamstatus.Cluster) {
 // IsReported reports whether a listener is only known from the controller's status.
 func IsReported(listener *pods.ClientListener) bool { return listener.Brokers.Kind == reportedKind }
 
-// Naming returns the function that gives a service account's principal on a listener with mesh identity.
+// Naming returns the function that gives a service account's principal on a listener that KnowsAccounts.
 func (inv *Inventory) Naming(listener *pods.ClientListener) func(namespace, name string) string {
-	if IsReported(listener) {
+	if IsReported(listener) && listener.By != broker.AuthToken {
 		return inv.Limited.Status.Cluster(listener.Brokers.Name).Account
 	}
 	return listener.Account

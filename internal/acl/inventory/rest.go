@@ -33,7 +33,7 @@ func (inv *Inventory) Servers(ctx context.Context, resource access.Resource) (al
 
 // ChosenEndpoints returns those of a client's endpoints that belong to the chosen Kafka cluster.
 func (sel *Selection) ChosenEndpoints(inv *Inventory, client *links.Client) []Endpoint {
-	return slices.DeleteFunc(inv.Endpoints(client), func(to Endpoint) bool { return !sel.isChosen(inv, to.Listener) })
+	return slices.DeleteFunc(inv.Endpoints(client), func(to Endpoint) bool { return !sel.IsChosen(inv, to.Listener) })
 }
 
 // Owns reports whether the Roles of the chosen Kafka cluster can apply to a server, because it connects

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/mesh"
 )
@@ -97,8 +98,12 @@ func (p *RolePlace) subject(principal string, account access.RoleSubject) access
 	if account.Name != "" {
 		return account
 	}
-	if found := spiffeAccount.FindStringSubmatch(principal); len(found) > 2 && identity.IsAccount(found[1]+"/"+found[2]) && p.target.Account(found[1], found[2]) == principal {
-		return access.RoleSubject{Kind: "ServiceAccount", Namespace: found[1], Name: found[2]}
+	namespace, name, _ := satoken.Account(principal)
+	if found := spiffeAccount.FindStringSubmatch(principal); len(found) > 2 {
+		namespace, name = found[1], found[2]
+	}
+	if identity.IsAccount(namespace+"/"+name) && (p.Account(namespace, name) == principal || p.target.Also != nil && p.target.Also(namespace, name) == principal) {
+		return access.RoleSubject{Kind: "ServiceAccount", Namespace: namespace, Name: name}
 	}
 	return access.RoleSubject{Kind: "User", Name: principal}
 }
@@ -141,6 +146,9 @@ func (p *RolePlace) Principal() string {
 	}
 	return p.Subject.Name
 }
+
+// Account returns the first principal that the controller gives a service account.
+func (p *RolePlace) Account(namespace, name string) string { return p.target.Account(namespace, name) }
 
 // KafkaNamespace returns the namespace of the brokers, or "" if it is unknown.
 func (p *RolePlace) KafkaNamespace() string { return p.target.Namespace }

@@ -1,15 +1,12 @@
 package inventory
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
@@ -89,6 +86,7 @@ func (sel *Selection) addDeclared(all *Set) error {
 	}
 	declared := result.ACLs()
 	sel.doubtDelegation(all, target)
+	sel.noteIdentity(all, target, declared)
 	all.hasRoles, all.REST = true, result.REST()
 	if source.Live && len(declared) > 0 {
 		all.Doubts = append(all.Doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
@@ -205,7 +203,9 @@ func (sel *Selection) roleTarget(all *Set) (target kafkaroles.Target, err error)
 		}
 	}
 	target.Name = sel.labelValue(all.Inventory, target.Namespace, target.Name)
-	target.Account, err = sel.AccountNaming(all, target.Namespace)
+	byMesh, err := sel.AccountNaming(all, target.Namespace)
+	names, _ := sel.identity(all.Inventory, target)
+	target.Account, target.Also = names.Naming(byMesh)
 	return target, err
 }
 
@@ -239,26 +239,4 @@ func (sel *Selection) kafkaNamespace(all *Set) (string, error) {
 		sel.caution(all, fmt.Errorf("assuming that Kafka runs in namespace %s, because Roles elsewhere count only for delegated names; set --cluster NAMESPACE/NAME", namespaces[0]))
 		return namespaces[0], nil
 	}
-}
-
-// AccountNaming returns the function that gives a service account's principal on the brokers of a
-// namespace. Their config takes precedence over the default, and --trust-domain over both.
-func (sel *Selection) AccountNaming(all *Set, kafkaNamespace string) (func(namespace, name string) string, error) {
-	naming := sel.BrokersNaming
-	for i := range all.Inventory.Listeners {
-		listener := &all.Inventory.Listeners[i]
-		if listener.By != pods.KnownByMesh || listener.Brokers.Namespace != kafkaNamespace || sel.BrokersNaming != nil {
-			continue
-		}
-		if naming != nil && naming("a", "b") != all.Inventory.Naming(listener)("a", "b") && sel.TrustDomain == "" {
-			return nil, fmt.Errorf("the brokers in namespace %s differ in their trust domain or %s; pass the manifests of one Kafka cluster", kafkaNamespace, identity.NameProperty)
-		}
-		naming = all.Inventory.Naming(listener)
-	}
-	if naming != nil && sel.TrustDomain == "" {
-		return naming, nil
-	}
-	return func(namespace, name string) string {
-		return "User:" + identity.ID{TrustDomain: cmp.Or(sel.TrustDomain, DefaultTrustDomain), Namespace: namespace, Account: name}.String()
-	}, nil
 }

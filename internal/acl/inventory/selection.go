@@ -1,6 +1,9 @@
 package inventory
 
-import "github.com/sluice-dev/sluice/facts/pods"
+import (
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
+)
 
 // Selection says which Kafka cluster's ACLs are wanted, and what the user has told about it. Errors name
 // the flags that the fields come from.
@@ -11,8 +14,9 @@ type Selection struct {
 	AllowIfNone         bool
 	TrustDomain         string
 	PartitionACLs       PartitionSupport
-	// ClusterLabel is the value of --cluster-label.
+	// ClusterLabel and Identity are the values of --cluster-label and --identity.
 	ClusterLabel string
+	Identity     satoken.Identity
 	// User is the KafkaUser named by --as, in UserNamespace if that is set. It selects the Kafka cluster.
 	User, UserNamespace string
 	// ClientsCluster finds the Kafka cluster of the workload named by --as, and may be nil. reached is its
@@ -26,9 +30,10 @@ type Selection struct {
 	ACLsOnly bool
 	// ChangesACLs is true for acl apply.
 	ChangesACLs bool
-	// BrokersNamespace and BrokersNaming describe the running brokers that Roles are applied to.
+	// BrokersNamespace, BrokersNaming and BrokersIdentity describe the running brokers that Roles are applied to.
 	BrokersNamespace string
 	BrokersNaming    func(namespace, name string) string
+	BrokersIdentity  satoken.Identity
 	// Notify prints a warning.
 	Notify func(error)
 }

@@ -40,6 +40,9 @@ type Set struct {
 	Hidden      error
 	isComplete  func(principal string) bool
 	showsDenies bool
+	// WithoutTokens is set if Bindings has the principals of tokens only because the brokers have such a
+	// listener. It returns Bindings as they would be without it, and the mesh identities that Roles name.
+	WithoutTokens func() (acls []access.Binding, accounts map[string]bool)
 	// hasRoles is true if the input has Roles with ACLs.
 	hasRoles bool
 	// Declared is true if the set comes from manifests, and Described if they include the brokers.

@@ -7,6 +7,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 )
 
 // Split divides a grant into those that one sluice acl grant command each can name.
@@ -81,12 +82,13 @@ func resourceWords(p access.Pattern) []string {
 	}
 }
 
-// CommandFor returns the command that grants a missing Allow ACL to a mesh identity. ok is false for other
+// CommandFor returns the command that grants a missing Allow ACL to a service account. ok is false for other
 // principals, whose ACLs are usually managed otherwise, and for an ACL that a Role cannot express.
 func CommandFor(b access.Binding) (command string, ok bool) {
 	// The principal stays as it is, because its trust domain may not be that of the mesh.
 	g := Grant{Subject: access.RoleSubject{Kind: "User", Name: b.Principal}, Needs: []access.Requirement{{Operation: b.Operation, Pattern: b.Pattern}}}
-	if _, err := g.Manifest(); err != nil || b.Deny || !strings.HasPrefix(b.Principal, "User:spiffe://") {
+	_, _, byToken := satoken.Account(b.Principal)
+	if _, err := g.Manifest(); err != nil || b.Deny || !byToken && !strings.HasPrefix(b.Principal, "User:spiffe://") {
 		return "", false
 	}
 	return g.Command(""), true

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"slices"
 	"strings"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 )
 
 // Options configures the controller.
@@ -71,6 +73,11 @@ type Cluster struct {
 	PrincipalName string `json:"principalName"`
 	// CommandConfig is the path of a file with Kafka client properties.
 	CommandConfig string `json:"commandConfig"`
+	// TokenFile is the path of a projected token with which the controller authenticates.
+	TokenFile string `json:"tokenFile"`
+	// Identity selects the principals of service accounts. The controller never infers it from the brokers,
+	// so that an upgrade grants no new name.
+	Identity satoken.Identity `json:"identity"`
 }
 
 // RESTPolicy names the AuthorizationPolicy of a Connect cluster or a registry.
@@ -115,6 +122,10 @@ func ParseConfig(text []byte) (c Config, err error) {
 			problems = append(problems, fmt.Errorf("clusters[%d] has an invalid namespace or name: %s", i, strings.Join(invalid, "; ")))
 		case names[cluster.Name]:
 			problems = append(problems, fmt.Errorf("clusters[%d]: the name %s is used twice; give each cluster its own name", i, cluster.Name))
+		case !slices.Contains([]satoken.Identity{"", satoken.Mesh, satoken.Token, satoken.Both}, cluster.Identity):
+			problems = append(problems, fmt.Errorf("clusters[%d]: identity must be mesh, token or both", i))
+		case cluster.Bootstrap == "" && cluster.TokenFile != "":
+			problems = append(problems, fmt.Errorf("clusters[%d] needs the bootstrap address of its listener for tokens", i))
 		case cluster.Bootstrap == "" && len(c.IdentityPorts) == 0:
 			problems = append(problems, fmt.Errorf("clusters[%d] needs a bootstrap address, because no ports have mesh identity", i))
 		}

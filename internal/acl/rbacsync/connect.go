@@ -39,6 +39,9 @@ func (r *reconciler) connect(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	if r.cluster.TokenFile != "" {
+		options.UseTokenFile(r.cluster.TokenFile)
+	}
 	options.Bootstrap = strings.FieldsFunc(r.cluster.Bootstrap, func(c rune) bool { return c == ',' || c == ' ' })
 	if len(options.Bootstrap) == 0 {
 		if options.Bootstrap, err = r.discover(ctx, options); err != nil {

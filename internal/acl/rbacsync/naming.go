@@ -41,10 +41,16 @@ func (r *reconciler) trustDomain(ctx context.Context) (domain string, known bool
 	return cmp.Or(mesh.TrustDomain, defaultTrustDomain), err == nil, nil
 }
 
+// meshNaming returns the function that gives a service account's principal under mesh identity.
+func (c *Cluster) meshNaming(trustDomain string) func(namespace, name string) string {
+	return func(namespace, name string) string {
+		return "User:" + identity.ID{TrustDomain: trustDomain, Namespace: namespace, Account: name}.Name(c.PrincipalName)
+	}
+}
+
 func (c *Config) target(cluster Cluster, trustDomain string) kafkaroles.Target {
-	target := kafkaroles.Target{Namespace: cluster.Namespace, Name: cluster.Name, Account: func(namespace, name string) string {
-		return "User:" + identity.ID{TrustDomain: trustDomain, Namespace: namespace, Account: name}.Name(cluster.PrincipalName)
-	}}
+	target := kafkaroles.Target{Namespace: cluster.Namespace, Name: cluster.Name}
+	target.Account, target.Also = cluster.Identity.Naming(cluster.meshNaming(trustDomain))
 	for _, each := range c.Clusters {
 		target.Names = append(target.Names, each.Name)
 	}
@@ -59,16 +65,19 @@ func (c *Config) target(cluster Cluster, trustDomain string) kafkaroles.Target {
 func (r *reconciler) checkNaming(ctx context.Context, s *state) error {
 	cluster := access.Pattern{Resource: access.Cluster, Name: access.ClusterName}
 	onCluster := slices.DeleteFunc(slices.Clone(s.current), func(b access.Binding) bool { return b.Pattern != cluster })
-	meshIdentity := r.cluster.CommandConfig == "" && r.options.Account != ""
+	byToken := r.cluster.TokenFile != ""
+	asAccount := (byToken || r.cluster.CommandConfig == "") && r.options.Account != ""
+	confirmed := asAccount && slices.ContainsFunc(onCluster, func(b access.Binding) bool { return b.Principal == s.self && !b.Deny })
+	s.tokens = confirmed && byToken
 	switch {
-	case meshIdentity && slices.ContainsFunc(onCluster, func(b access.Binding) bool { return b.Principal == s.self && !b.Deny }):
+	case confirmed && !byToken:
 		s.meshIdentity = r.usesIdentityPorts()
 		return nil
 	case len(s.guessed) > 0:
 		s.unnamed = fmt.Errorf("the mesh's trust domain is unknown, because namespace %s has no ConfigMap istio; set settings.identity.trustDomain", r.options.RootNamespace)
 		r.keepOtherDomains(s)
 		return nil
-	case !meshIdentity:
+	case !asAccount, confirmed:
 		return nil
 	}
 	own, err := r.kafka.Own(ctx, "")
@@ -76,6 +85,9 @@ func (r *reconciler) checkNaming(ctx context.Context, s *state) error {
 	// ClusterAction means that it is a super user, or that the cluster resource is open.
 	if err != nil || own&access.ClusterAction != 0 || own&^explained&(access.Alter|access.Describe) == 0 {
 		return err
+	}
+	if byToken {
+		return fmt.Errorf("the brokers do not know the controller as %s; make the listener use the claim sub as the name, without a prefix", s.self)
 	}
 	return fmt.Errorf("the brokers do not know the controller as %s; set settings.identity.trustDomain, or principalName in rbacSync.clusters, to match them", s.self)
 }
@@ -89,14 +101,14 @@ func (r *reconciler) usesIdentityPorts() bool {
 			return false
 		}
 	}
-	return r.cluster.CommandConfig == ""
+	return r.cluster.CommandConfig+r.cluster.TokenFile == ""
 }
 
 // keepOtherDomains counts the controller's ACLs as declared if they only differ from a declared one in
 // the trust domain, which may be the right one.
 func (r *reconciler) keepOtherDomains(s *state) {
 	const domain, word = "\x00", "\x01"
-	format := regexp.QuoteMeta(r.options.target(r.cluster, domain).Account(word, word))
+	format := regexp.QuoteMeta(r.cluster.meshNaming(domain)(word, word))
 	account := regexp.MustCompile("^" + strings.NewReplacer(domain, "([^/]+)", word, ".+").Replace(format) + "$")
 	for _, b := range s.current {
 		at := account.FindStringSubmatchIndex(b.Principal)

@@ -20,6 +20,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 )
 
@@ -84,10 +85,10 @@ type state struct {
 	bindings []*kafkaroles.Binding
 	// alsoFor lists the other Kafka clusters that an object is for.
 	alsoFor map[*kafkaroles.Object][]string
-	// principal and meshIdentity are as in teamstatus.Cluster.
-	principal    string
-	meshIdentity bool
-	// self is the controller's principal under mesh identity. guessed holds the principals that depend on a
+	// principal, meshIdentity and tokens are as in teamstatus.Cluster.
+	principal            string
+	meshIdentity, tokens bool
+	// self is the principal of the controller's service account. guessed holds the principals that depend on a
 	// trust domain that is only Istio's default, and unnamed is set unless the brokers confirm it.
 	self    string
 	guessed map[string]bool
@@ -214,11 +215,14 @@ func (r *reconciler) declared(ctx context.Context) (*state, error) {
 	}
 	target := r.options.target(r.cluster, trustDomain)
 	account := target.Account
-	s := &state{bindings: objects.Bindings, self: account(r.options.Namespace, r.options.Account), guessed: map[string]bool{}}
+	s := &state{bindings: objects.Bindings, self: r.cluster.meshNaming(trustDomain)(r.options.Namespace, r.options.Account), guessed: map[string]bool{}}
+	if r.cluster.TokenFile != "" {
+		s.self = satoken.Principal(r.options.Namespace, r.options.Account)
+	}
 	s.principal = account(teamstatus.AnyNamespace, teamstatus.AnyAccount)
 	target.Account = func(namespace, name string) string {
 		principal := account(namespace, name)
-		if !known {
+		if !known && r.cluster.Identity != satoken.Token {
 			s.guessed[principal] = true
 		}
 		return principal
@@ -301,8 +305,12 @@ func pending(plan *aclsync.Plan, shadow bool) int {
 }
 
 func (r *reconciler) withAdvice(err error) error {
-	if errors.Is(err, kafka.ErrPermissionDenied) {
-		return fmt.Errorf("%w; grant the controller its access with: sluice acl allow-controller --live --cluster %s/%s", err, r.cluster.Namespace, r.cluster.Name)
+	if !errors.Is(err, kafka.ErrPermissionDenied) {
+		return err
 	}
-	return err
+	flags := "--cluster " + r.cluster.Namespace + "/" + r.cluster.Name
+	if r.cluster.TokenFile != "" {
+		flags += " --identity token"
+	}
+	return fmt.Errorf("%w; grant the controller its access with: sluice acl allow-controller --live %s", err, flags)
 }

@@ -38,7 +38,7 @@ func (all userOperators) objection(principal string) error {
 			return &strimziError{fmt.Errorf("%s belongs to a KafkaUser; declare its ACLs there", principal)}
 		case !o.Spares(principal):
 			return &strimziError{fmt.Errorf("the User Operator of Kafka %s may delete the ACLs of %s; on Strimzi 0.48 or later, write %s as a plain value that matches it, as %s does for service accounts",
-				o.kafka, principal, strimzi.IgnoredUsersVariable, strimzi.AllServiceAccounts)}
+				o.kafka, principal, strimzi.IgnoredUsersVariable, strimzi.PatternFor(principal))}
 		}
 	}
 	return nil

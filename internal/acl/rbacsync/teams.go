@@ -49,6 +49,7 @@ func (r *reconciler) publishTeams(s *state, e *effects) {
 	t := &teams{map[string]*teamstatus.Cluster{}, teamstatus.Cluster{
 		Name: r.cluster.Name, Namespace: r.cluster.Namespace, Checked: r.listed.UTC().Truncate(time.Second),
 		Principal: s.principal, Addresses: r.bootstrap, MeshIdentity: s.meshIdentity && s.unnamed == nil,
+		Identity: r.cluster.Identity, Tokens: s.tokens,
 	}}
 	for _, namespace := range r.teams.Namespaces() {
 		t.of(namespace)

@@ -35,6 +35,8 @@ type world struct {
 	roles    []rbacv1.Role
 	bindings []rbacv1.RoleBinding
 	strimzi  map[string]string
+	// policy is the only AuthorizationPolicy, or nil.
+	policy *unstructured.Unstructured
 	// failAt makes the list request with this number fail.
 	failAt, lists int
 
@@ -80,7 +82,11 @@ func newWorld(t *testing.T, config string) *world {
 func (w *world) Record(_ string, entries map[string]*teamstatus.Cluster) { w.teams = entries }
 func (w *world) Namespaces() []string                                    { return slices.Collect(maps.Keys(w.teams)) }
 
-func (w *world) Get(_ context.Context, key client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
+func (w *world) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	if object, ok := into.(*unstructured.Unstructured); ok && w.policy != nil {
+		w.policy.DeepCopyInto(object)
+		return nil
+	}
 	return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 }
 

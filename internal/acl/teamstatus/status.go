@@ -13,6 +13,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 )
 
 // ConfigMap is the name of the object, and Key holds a Status as JSON. Other releases read it, so fields
@@ -71,9 +72,13 @@ type Cluster struct {
 
 	// Principal is that of a service account, with {namespace} and {service-account} in it.
 	Principal string `json:"principal,omitempty"`
-	// Addresses are the controller's bootstrap addresses. MeshIdentity is true if they are known to have it.
+	// Identity is that in the controller's config. With satoken.Both, the principal of a token is the second.
+	Identity satoken.Identity `json:"identity,omitempty"`
+	// Addresses are the controller's bootstrap addresses. MeshIdentity is true if they are known to have it,
+	// and Tokens if they take service account tokens.
 	Addresses    []string `json:"addresses,omitempty"`
 	MeshIdentity bool     `json:"meshIdentity,omitempty"`
+	Tokens       bool     `json:"tokens,omitempty"`
 	// ACLs are those in Kafka that apply to the namespace's service accounts or come from its bindings,
 	// and the Deny ACLs that restrict them. It is nil if they could not be read, or do not fit.
 	ACLs []ACL `json:"acls"`
@@ -107,6 +112,9 @@ func (c *Cluster) Account(namespace, name string) string {
 func (c *Cluster) AccountsOf(namespace string) func(principal string) bool {
 	prefix, suffix, varies := strings.Cut(c.Account(namespace, AnyAccount), AnyAccount)
 	return func(principal string) bool {
+		if own, _, ok := satoken.Account(principal); ok && own == namespace {
+			return true
+		}
 		name, starts := strings.CutPrefix(principal, prefix)
 		name, ends := strings.CutSuffix(name, suffix)
 		return starts && ends && (!varies && name == "" || varies && identity.IsAccount(namespace+"/"+name))

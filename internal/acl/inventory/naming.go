@@ -1,0 +1,90 @@
+package inventory
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/meshid/satoken"
+	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+)
+
+// This file works out under which principals Roles grant to service accounts.
+
+// KnowsAccounts reports whether a listener gives each service account a principal.
+func KnowsAccounts(listener *pods.ClientListener) bool {
+	return listener.By == pods.KnownByMesh || listener.By == broker.AuthToken
+}
+
+// OfferedIdentity returns the kinds of listener that the chosen brokers of a namespace have. One that
+// cannot be read may have mesh identity.
+func (sel *Selection) OfferedIdentity(inv *Inventory, namespace string) satoken.Identity {
+	has := func(methods ...pods.AuthMethod) bool {
+		return slices.ContainsFunc(inv.Listeners, func(l pods.ClientListener) bool {
+			return slices.Contains(methods, l.By) && l.Brokers.Namespace == namespace && sel.IsChosen(inv, &l)
+		})
+	}
+	return cmp.Or(sel.BrokersIdentity, satoken.IdentityOf(has(pods.KnownByMesh, pods.KnownUnseen), has(broker.AuthToken)))
+}
+
+// identity returns the value of --identity, or else that in the controller's config, or else the offered
+// one. inferred is true for the last.
+func (sel *Selection) identity(inv *Inventory, target kafkaroles.Target) (names satoken.Identity, inferred bool) {
+	managed := inv.Roles.managedIn(target.Namespace)
+	switch at := slices.IndexFunc(managed, func(one clientconfig.ControllerCluster) bool { return one.Name == target.Name }); {
+	case sel.Identity != "":
+		return sel.Identity, false
+	case at >= 0:
+		return satoken.Identity(managed[at].Identity), false
+	default:
+		return sel.OfferedIdentity(inv, target.Namespace), true
+	}
+}
+
+// noteIdentity sets Set.WithoutTokens, or warns if the controller leaves out the tokens that the brokers accept.
+func (sel *Selection) noteIdentity(all *Set, target kafkaroles.Target, declared []access.Binding) {
+	inv := all.Inventory
+	names, inferred := sel.identity(inv, target)
+	if offered := sel.OfferedIdentity(inv, target.Namespace); sel.Identity == "" && offered.HasTokens() && !names.HasTokens() {
+		sel.Notify(fmt.Errorf("the brokers accept service account tokens, but the controller grants only to mesh identities; to change that, set identity: %s in rbacSync.clusters", offered))
+	}
+	if inferred && names.HasTokens() {
+		all.WithoutTokens = func() ([]access.Binding, map[string]bool) {
+			byMesh, _ := sel.AccountNaming(all, target.Namespace) // roleTarget has returned its error
+			accounts := map[string]bool{}
+			target.Also, target.Account = nil, func(namespace, name string) string {
+				accounts[byMesh(namespace, name)] = true
+				return byMesh(namespace, name)
+			}
+			acls := sel.quiet().sparedByStrimzi(&Set{Inventory: inv, Objects: all.Objects}, inv.Roles.Resolve(target).ACLs())
+			return append(Without(all.Bindings, declared), acls...), accounts
+		}
+	}
+}
+
+// AccountNaming returns the function that gives a service account's principal under mesh identity, on the
+// brokers of a namespace. Their config takes precedence over the default, and --trust-domain over both.
+func (sel *Selection) AccountNaming(all *Set, kafkaNamespace string) (func(namespace, name string) string, error) {
+	naming := sel.BrokersNaming
+	for i := range all.Inventory.Listeners {
+		listener := &all.Inventory.Listeners[i]
+		if listener.By != pods.KnownByMesh || listener.Brokers.Namespace != kafkaNamespace || sel.BrokersNaming != nil {
+			continue
+		}
+		if naming != nil && naming("a", "b") != all.Inventory.Naming(listener)("a", "b") && sel.TrustDomain == "" {
+			return nil, fmt.Errorf("the brokers in namespace %s differ in their trust domain or %s; pass the manifests of one Kafka cluster", kafkaNamespace, identity.NameProperty)
+		}
+		naming = all.Inventory.Naming(listener)
+	}
+	if naming != nil && sel.TrustDomain == "" {
+		return naming, nil
+	}
+	return func(namespace, name string) string {
+		return "User:" + identity.ID{TrustDomain: cmp.Or(sel.TrustDomain, DefaultTrustDomain), Namespace: namespace, Account: name}.String()
+	}, nil
+}
