@@ -61,6 +61,8 @@ var samples = map[string]string{
 	"rbacSync.enabled":                            withController(""),
 	"rbacSync.clusters":                           "{rbacSync: {enabled: true, clusters: [{namespace: a, bootstrap: 'a:1', secret: s}, {namespace: b, name: c, bootstrap: 'b:1'}]}}",
 	"rbacSync.shadow":                             withController(", shadow: true"),
+	"rbacSync.restPolicies":                       withController(", restPolicies: [{namespace: kafka, name: connect-rest-api}]"),
+	"rbacSync.sidecar":                            withController(", sidecar: false"),
 	"rbacSync.adopt":                              withController(", adopt: true"),
 	"rbacSync.auditLog":                           withController(", auditLog: true"),
 	"rbacSync.allowClosing":                       withController(", allowClosing: true"),

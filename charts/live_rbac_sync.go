@@ -39,6 +39,7 @@ func (f *liveObjects) rbacSync() any {
 			without(without(mappingOf(deployment.at("spec", "template", "metadata", field)), f.labels), own), "f:spec", "f:template", "f:metadata", "f:"+field)
 	}
 	values["enabled"], values["replicas"] = true, deployment.at("spec", "replicas")
+	values["sidecar"] = deployment.at("spec", "template", "metadata", "labels", "sidecar.istio.io/inject") != "false"
 	values["podLabels"] = pod("podLabels", "labels", map[string]any{"sidecar.istio.io/inject": nil})
 	values["podAnnotations"] = pod("podAnnotations", "annotations", map[string]any{
 		"sluice.dev/settings-checksum": nil, "sluice.dev/installer-version": nil, "traffic.sidecar.istio.io/excludeInboundPorts": nil, "proxy.istio.io/config": nil,

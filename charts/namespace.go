@@ -11,7 +11,8 @@ func Namespace(release Release, values ...map[string]any) ([]byte, error) {
 		return nil, err
 	}
 	level := "restricted"
-	if merged["hostNetwork"] == true || mappingOf(merged["rbacSync"])["enabled"] == true && mappingOf(merged["istio"])["cni"] != true {
+	controller := mappingOf(merged["rbacSync"])
+	if merged["hostNetwork"] == true || controller["enabled"] == true && controller["sidecar"] != false && mappingOf(merged["istio"])["cni"] != true {
 		level = "privileged"
 	}
 	return fmt.Appendf(nil, `---

@@ -111,9 +111,9 @@ identity:
   namespaces: []
 
 rbacSync:
-  # -- Run the controller that [turns Roles and RoleBindings into Kafka ACLs](roles.md). It has its own service account and an Istio sidecar. The webhook then also validates Roles that have Kafka rules.
+  # -- Run the controller that [turns Roles and RoleBindings into Kafka ACLs](roles.md). It has its own service account. The webhook then also validates Roles that have Kafka rules.
   enabled: false
-  # -- The Kafka clusters, such as `[{namespace: kafka, name: events, bootstrap: "events.kafka:9092"}]`. The default is one for each of `identity.namespaces`. `name` defaults to the namespace, and `bootstrap` to its Services on `settings.identity.ports`. `principalName` repeats the brokers' `sluice.identity.principal.name`. `secret` names a Secret in Sluice's namespace with `client.properties` for TLS or SASL, mounted at `/kafka/NAME`.
+  # -- The Kafka clusters, such as `[{namespace: kafka, name: events, bootstrap: "events.kafka:9092"}]`. The default is one for each of `identity.namespaces`. `name` defaults to the namespace, and `bootstrap` to its Services on `settings.identity.ports`. `principalName` repeats the brokers' `sluice.identity.principal.name`. `secret` names a Secret in Sluice's namespace with `client.properties` for TLS or SASL, mounted at `/kafka/NAME`. With `tokenAudience`, the controller authenticates with [its own token](tokens.md). `identity` selects the principals of service accounts: `mesh`, `token` or `both`; the default is `token` with `tokenAudience`, and otherwise `mesh`.
   clusters: []
   # -- The AuthorizationPolicies from `sluice companions` that the controller [keeps in line with the Roles](rest-apis.md), such as `[{namespace: kafka, name: connect-rest-api}]`. It can change no other. The namespaces must exist. With several Kafka clusters, `cluster` names the one whose Roles apply.
   restPolicies: []
@@ -135,6 +135,8 @@ rbacSync:
   removalDelay: 10s
   # -- Number of controller pods. One is the leader, and the others take over within 15 seconds.
   replicas: 1
+  # -- Give the controller an Istio sidecar, which it needs for mesh identity and to reach brokers that require mTLS.
+  sidecar: true
   # -- Labels to add to the controller pods, such as `istio.io/rev`. The webhook's scheduling settings apply to them too, except for affinity and topology spread.
   podLabels: {}
   # -- Annotations to add to the controller pods.

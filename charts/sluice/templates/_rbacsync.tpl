@@ -22,7 +22,11 @@ clusters:
   {{- if and (not .bootstrap) (not $.Values.settings.identity.ports) }}
     {{- fail (printf "rbacSync.clusters: the cluster in namespace %s needs a bootstrap address, because settings.identity.ports is empty" .namespace) }}
   {{- end }}
-  {{- $cluster := omit . "secret" }}
+  {{- $cluster := omit . "secret" "tokenAudience" }}
+  {{- if .tokenAudience }}
+    {{- if not .bootstrap }}{{ fail (printf "rbacSync.clusters: the cluster in namespace %s needs the bootstrap address of its listener for tokens" .namespace) }}{{ end }}
+    {{- $cluster = set (set $cluster "identity" (or .identity "token")) "tokenFile" (printf "/tokens/%s" (or .name .namespace)) }}
+  {{- end }}
   {{- if .secret }}{{ $cluster = set $cluster "commandConfig" (printf "/kafka/%s/client.properties" (or .name .namespace)) }}{{ end }}
   - {{ toJson $cluster }}
 {{- else }}
@@ -52,7 +56,7 @@ clusters:
 
 {{- /* The controller's config file. */ -}}
 {{- define "sluice.rbacSync.config" -}}
-{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" "removalDelay" "auditLog" "restPolicies" }}
+{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" "removalDelay" "auditLog" "restPolicies" "sidecar" }}
 {{- /* The controller of an earlier release rejects these keys, and its image may be pinned. */}}
 {{- if .Values.rbacSync.auditLog }}{{ $config = set $config "auditLog" true }}{{ end }}
 {{- with .Values.rbacSync.restPolicies }}{{ $config = set $config "restPolicies" . }}{{ include "sluice.rbacSync.checkPolicies" $ }}{{ end }}

@@ -28,6 +28,7 @@ owner: ""
 interval: 1m
 removalDelay: 10s
 replicas: 1
+sidecar: true
 resources: {requests: {cpu: 20m, memory: 64Mi}, limits: {memory: 384Mi}}
 {{- end }}
 

@@ -1,6 +1,8 @@
 {{- include "sluice.values" . -}}
 {{- if (.Values.rbacSync).enabled }}
 {{- $name := include "sluice.rbacSync.name" . }}
+{{- $tokens := list }}
+{{- range .Values.rbacSync.clusters }}{{ if .tokenAudience }}{{ $tokens = append $tokens . }}{{ end }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -33,8 +35,8 @@ spec:
       labels:
         {{- include "sluice.rbacSync.selector" . | nindent 8 }}
         app.kubernetes.io/part-of: sluice
-        # The brokers know the controller by its mesh identity.
-        sidecar.istio.io/inject: "true"
+        # The brokers may know the controller by its mesh identity.
+        sidecar.istio.io/inject: {{ ne (toJson .Values.rbacSync.sidecar) "false" | quote }}
 {{- with .Values.commonLabels }}
         {{- toYaml . | nindent 8 }}
 {{- end }}
@@ -127,7 +129,24 @@ spec:
               readOnly: true
 {{- end }}
 {{- end }}
+{{- if $tokens }}
+            - name: tokens
+              mountPath: /tokens
+              readOnly: true
+{{- end }}
       volumes:
+{{- with $tokens }}
+        - name: tokens
+          projected:
+            sources:
+{{- range . }}
+              - serviceAccountToken:
+                  path: {{ or .name .namespace | quote }}
+                  audience: {{ .tokenAudience | quote }}
+                  # The shortest lifetime, because this is the token of a Kafka administrator.
+                  expirationSeconds: 600
+{{- end }}
+{{- end }}
         - name: config
           configMap:
             name: {{ $name }}
