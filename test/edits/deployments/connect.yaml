@@ -112,3 +112,16 @@ metadata:
 spec:
   mtls:
     mode: STRICT
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: connect
+  namespace: pipelines
+spec:
+  podSelector:
+    matchLabels:
+      app: connect
+  ingress:
+    - from:
+        - podSelector: {}

@@ -336,6 +336,19 @@ spec:
             capabilities:
               drop: [ALL]
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: connect
+  namespace: events
+spec:
+  podSelector:
+    matchLabels:
+      app: connect
+  ingress:
+    - from:
+        - podSelector: {}
+---
 apiVersion: v1
 kind: Service
 metadata:

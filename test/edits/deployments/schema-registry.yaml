@@ -99,3 +99,16 @@ metadata:
 spec:
   mtls:
     mode: STRICT
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: schema-registry
+  namespace: schemas
+spec:
+  podSelector:
+    matchLabels:
+      app: schema-registry
+  ingress:
+    - from:
+        - podSelector: {}
