@@ -35,7 +35,7 @@ var entityOperatorTable = []facts.Row{
 		func(o *entityOperator) any { return o.ignored.Entry != nil }, (*entityOperator).ignoredUsersPlace),
 	facts.Text("acl_risk", []string{"", riskPattern, riskCertain, riskPossible},
 		"whether a User Operator deletes the ACLs of service accounts. pattern: yes, and setting the variable in the resource fixes it; certain: yes, and the fix takes more; "+
-			"possible: it is unknown, or mesh identity is only planned; empty: no",
+			"possible: it is unknown, mesh identity is only planned, or it concerns tokens; empty: no",
 		func(o *entityOperator) any { return o.risk.kind }, (*entityOperator).root),
 	facts.Text("acl_risk_detail", nil,
 		"the risk and its cause, in one sentence",
@@ -60,7 +60,7 @@ func (k *kafkaResource) entityOperators(ctx context.Context, state surroundings.
 	for _, name := range []string{"topicOperator", "userOperator"} {
 		operator := &entityOperator{Home: k.Home, node: k.Root.At("spec", "entityOperator", name), identity: cmp.Or(accounts...), ignored: ignored}
 		if name == "userOperator" {
-			operator.risk = k.aclRisk(accounts, ignored)
+			operator.risk = cmp.Or(k.aclRisk(accounts, ignored), k.tokenRisk(ignored))
 		}
 		if operator.node != nil {
 			all = append(all, operator)

@@ -79,6 +79,27 @@ func (k *kafkaResource) aclRisk(accounts []string, ignored strimzi.IgnoredUsers)
 	}
 }
 
+// tokenRisk is never certain, because the clients of a listener for tokens may need no ACLs.
+func (k *kafkaResource) tokenRisk(ignored strimzi.IgnoredUsers) aclRisk {
+	if !strimzi.ManagesACLs(k.Root) || !slices.ContainsFunc(k.listeners(), func(l *document.Node) bool { return strimzi.ReadListener(k.Root, l).Tokens != nil }) {
+		return aclRisk{}
+	}
+	const deletes = "the User Operator deletes the ACLs of service account tokens"
+	remedy := "Make " + strimzi.IgnoredUsersVariable + " match " + strimzi.AllTokens + " in spec.entityOperator.template.userOperatorContainer.env, and wait for the Entity Operator to restart. Then write the ACLs."
+	switch support, answer := k.version.IgnorePattern, ignored.IgnoresTokens(); {
+	case support.Answer == mesh.No:
+		return aclRisk{riskPossible, fmt.Sprintf("%s, because it is older than Strimzi 0.48 (%s)", deletes, support.Evidence), "Upgrade Strimzi. " + remedy}
+	case answer == mesh.No:
+		return aclRisk{riskPossible, fmt.Sprintf("%s: %s does not match all of them", deletes, strimzi.IgnoredUsersVariable), remedy}
+	case answer == mesh.Unknown:
+		return aclRisk{riskPossible, fmt.Sprintf("it is unknown whether %s: %s", deletes, ignored.Unreadable), remedy}
+	case support.Answer == mesh.Unknown:
+		return aclRisk{riskPossible, fmt.Sprintf("before Strimzi 0.48, %s, and the version is unknown: %s", deletes, support.Evidence), support.Remedy}
+	default:
+		return aclRisk{}
+	}
+}
+
 // ignores tests the known service accounts, or any of the trust domain if none is known.
 func (k *kafkaResource) ignores(accounts []string, ignored strimzi.IgnoredUsers) (answer mesh.Answer, whose string) {
 	for _, account := range accounts {

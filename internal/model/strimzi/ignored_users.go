@@ -18,14 +18,14 @@ const (
 	IgnoredUsersVariable = "STRIMZI_IGNORED_USERS_PATTERN"
 	// AllServiceAccounts is the pattern that matches every SPIFFE ID.
 	AllServiceAccounts = "spiffe://.*"
-	// allTokens is that for the subject of every service account token.
-	allTokens = "system:serviceaccount:.*"
+	// AllTokens is that for the subject of every service account token.
+	AllTokens = "system:serviceaccount:.*"
 )
 
 // PatternFor returns the pattern that matches a principal and the other service accounts of its kind.
 func PatternFor(principal string) string {
-	if strings.HasPrefix(principal, "User:"+strings.TrimSuffix(allTokens, ".*")) {
-		return allTokens
+	if strings.HasPrefix(principal, "User:"+strings.TrimSuffix(AllTokens, ".*")) {
+		return AllTokens
 	}
 	return AllServiceAccounts
 }
@@ -87,12 +87,29 @@ func (u IgnoredUsers) Ignores(names ...string) mesh.Answer {
 	case u.matcher != nil:
 		return mesh.Yes
 	// Java has syntax that Go lacks, but a last alternative matches whatever precedes it.
-	case strings.HasSuffix(u.Pattern, "|"+AllServiceAccounts) && !strings.HasSuffix(u.Pattern, `\|`+AllServiceAccounts) &&
-		!slices.ContainsFunc(names, func(name string) bool { return !strings.HasPrefix(name, "spiffe://") }):
+	case !slices.ContainsFunc(names, func(name string) bool { return !u.endsWithPatternFor(name) }):
 		return mesh.Yes
 	default:
 		return mesh.Unknown
 	}
+}
+
+// endsWithPatternFor reports whether one of the last alternatives is the pattern of the name's kind.
+func (u IgnoredUsers) endsWithPatternFor(name string) bool {
+	for _, alternative := range slices.Backward(strings.Split(u.Pattern, "|")[1:]) {
+		if alternative != AllServiceAccounts && alternative != AllTokens {
+			break
+		}
+		if strings.HasPrefix(name, strings.TrimSuffix(alternative, ".*")) {
+			return !strings.Contains(u.Pattern, `\|`+alternative)
+		}
+	}
+	return false
+}
+
+// IgnoresTokens reports whether the pattern matches the subject of any service account token.
+func (u IgnoredUsers) IgnoresTokens() mesh.Answer {
+	return u.Ignores("system:serviceaccount:a:a", "system:serviceaccount:0-zone-9:x.y-1")
 }
 
 // IgnoresServiceAccounts reports whether the pattern matches any service account of a trust domain.

@@ -6,7 +6,8 @@ package sluice.acl
 #   The cluster has mesh identity, or an annotation requests it. Its User Operator deletes the
 #   ACLs of every user without a KafkaUser, and a KafkaUser cannot be named after a SPIFFE ID.
 #   Clients lose their permissions within two minutes. It is a warning if the Strimzi version or
-#   the ignore pattern is unknown, or if sluice inject has yet to set the pattern.
+#   the ignore pattern is unknown, or if sluice inject has yet to set the pattern. It is also a
+#   warning for a listener for service account tokens, whose pattern is system:serviceaccount:.*.
 # custom:
 #   rule: acl/deleted-by-user-operator
 #   severity: error
