@@ -40,7 +40,7 @@ func WriteLayer(to io.Writer, files ...File) error {
 
 func (f File) write(w *tar.Writer) error {
 	header := &tar.Header{
-		Typeflag: tar.TypeReg, Name: f.Path[1:], Mode: f.Mode, Uid: f.Owner, Gid: f.Owner, Size: int64(len(f.Content)), Format: tar.FormatUSTAR,
+		Typeflag: tar.TypeReg, Name: f.Path[1:], Mode: f.Mode, Uid: f.Owner, Gid: f.Owner, Size: int64(len(f.Content)),
 	}
 	if f.Source == "" {
 		if f.Content == nil {
