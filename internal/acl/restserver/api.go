@@ -100,8 +100,14 @@ func (s *Server) CutOff(ctx context.Context, api *restapi.API, grants *restapi.G
 		}
 	}
 	replicas, _ := s.In.Root.At("spec", "replicas").Int()
-	if replicas > 1 && s.strimzi == nil && !slices.ContainsFunc(s.servicePorts(ctx), func(port servicePort) bool { return surroundings.Headless(port.service) }) {
-		all = append(all, "the replicas forward requests to their leader without mTLS, unless a headless Service declares the port")
+	if replicas > 1 && s.strimzi == nil && !slices.ContainsFunc(s.servicePorts(ctx), servicePort.routesPodIPs) {
+		all = append(all, "replicas that advertise their pod IP forward requests to their leader without mTLS, unless a headless Service has the port without a protocol")
 	}
 	return all
+}
+
+// routesPodIPs reports whether a sidecar uses mTLS for a request to a pod's IP. On an HTTP port it routes by host name.
+func (p servicePort) routesPodIPs() bool {
+	protocol, _ := mesh.ProtocolOf(p.node)
+	return surroundings.Headless(p.service) && protocol == mesh.Sniffed
 }
