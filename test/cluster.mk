@@ -114,6 +114,15 @@ e2e-demo: cluster ## Run sluice demo cluster and the tutorial's last step
 e2e-roles: cluster ## Grant and revoke with Roles under load and through outages
 	$(e2e_test) -run 'TestRoles$$' . -args -roles -proof $(e2e_report)
 
+.PHONY: e2e-rest-apis
+e2e-rest-apis: cluster ## Enforce Roles on Kafka Connect and Apicurio Registry, and compare can-i with their sidecars
+	@$(cluster_command) registry
+	$(e2e_test) -run TestRESTAPIs . -args -rest-apis
+
+.PHONY: e2e-tokens
+e2e-tokens: cluster ## Grant and revoke with service account tokens and no sidecar, until the first tokens have expired
+	$(e2e_test) -run TestTokens . -args -tokens
+
 .PHONY: e2e-ambient
 e2e-ambient: cluster ## Connect Kafka clients over HBONE, as ambient clients do
 	$(e2e_test) -run TestAmbientClients . -args -ambient -proof $(e2e_report)

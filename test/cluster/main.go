@@ -19,6 +19,7 @@ const usage = `usage: cluster [flags] COMMAND
   status            list the programs; exit 1 unless all of them run
   load TAG FILE...  put static programs, and a jar beside them, into the cluster as an image
   old-producers     put the images of Kafka's Java client 0.10 and kafka-python into the cluster
+  registry          put the image of Apicurio Registry into the cluster
 
 `
 
@@ -58,6 +59,8 @@ func command(ctx context.Context) error {
 		return c.Status()
 	case len(args) == 1 && args[0] == "old-producers":
 		return c.LoadOldProducers(ctx)
+	case len(args) == 1 && args[0] == "registry":
+		return c.LoadRegistry(ctx)
 	case len(args) > 2 && args[0] == "load":
 		return c.Load(ctx, args[1], args[2:]...)
 	}

@@ -50,7 +50,7 @@ var releases = []javaRelease{
 			"org.apache.kafka.tools.AclCommand": "kafka.admin.AclCommand", "org.apache.kafka.tools.ConsoleProducer": "kafka.tools.ConsoleProducer",
 		}},
 	{product: "kafka", tag: "apache/kafka:4.3.1", artifacts: []string{
-		"org.apache.kafka:kafka_2.13:4.3.1", "org.apache.kafka:kafka-tools:4.3.1",
+		"org.apache.kafka:kafka_2.13:4.3.1", "org.apache.kafka:kafka-tools:4.3.1", "org.apache.kafka:connect-file:4.3.1",
 		"org.apache.logging.log4j:log4j-slf4j-impl:2.25.3",
 	}, others: []vendor{
 		{"confluentinc/cp-kafka:8.3.0", "", "/etc/confluent/docker/run"},
@@ -77,3 +77,6 @@ const (
 )
 
 var oldJavaClient = javaRelease{product: "kafka-clients", tag: hub + "/kafka-clients:0.10.2.2", artifacts: []string{"org.apache.kafka:kafka-clients:0.10.2.2"}}
+
+// apicurioVersion is that of the registry in make e2e-rest-apis.
+const apicurioVersion = "3.0.9"

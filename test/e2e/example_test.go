@@ -98,16 +98,21 @@ func containsAll(output string, texts ...string) error {
 // documented returns the shell block of a Markdown page that contains a text.
 func documented(t *testing.T, page, text string) string {
 	t.Helper()
+	return documentedIn(t, page, "sh", text)
+}
+
+func documentedIn(t *testing.T, page, language, text string) string {
+	t.Helper()
 	content, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(content), -1) {
+	for _, block := range regexp.MustCompile("(?s)```"+language+"\n(.*?)```").FindAllStringSubmatch(string(content), -1) {
 		if strings.Contains(block[1], text) {
 			return block[1]
 		}
 	}
-	t.Fatalf("%s has no shell block with %q", page, text)
+	t.Fatalf("%s has no %s block with %q", page, language, text)
 	return ""
 }
 
