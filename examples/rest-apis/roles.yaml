@@ -1,7 +1,7 @@
 # The output of these commands:
 #
 #   sluice acl grant --for deploy/registry -n kafka
-#   sluice acl grant --for deploy/connect -n kafka --consume shop.orders --group connect-shop.archive
+#   sluice acl grant --for statefulset/connect -n kafka --consume shop.orders --group connect-shop.archive
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: registry-read-write-create-describeconfigs-kafkasql-jo-edf4aabd, namespace: kafka}

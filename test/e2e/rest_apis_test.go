@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os/exec"
-	"slices"
 	"strings"
 	"testing"
 
@@ -94,13 +93,13 @@ func TestRESTAPIs(t *testing.T) {
 	awaitStatus(t, "shop/reports", "403", list, "GET "+registryURL+"/subjects")
 	awaitStatus(t, "shop/checkout", "404", "GET "+connectURL+"/connectors/shop.archive", "GET "+registryURL+"/subjects/shop.orders-value/versions")
 	succeeds(t, documented(t, restExample, "FileStreamSink"), `"id":`, `"name":"shop.archive"`)
-	prints(t, "kubectl exec -n kafka deploy/connect -- cat /tmp/orders", "hello")
+	prints(t, "kubectl exec -n kafka statefulset/connect -- cat /tmp/orders", "hello")
 	prints(t, documented(t, restExample, "deploy/reports"), "RBAC: access denied")
 	succeeds(t, "sluice who-can read topic shop.orders --live", "can run a connector there: "+checkoutPrincipal+"\n")
 	if output, _ := attemptScript(t.Context(), "sluice audit"); strings.Contains(output, "rest-api-open") {
 		t.Errorf("the audit still reports an API:\n%s", output)
 	}
-	if log := succeeds(t, "for server in connect registry; do kubectl logs -n kafka deploy/$server; done | { grep -i 'AuthorizationException\\|not authorized' || true; }"); log != "" {
+	if log := succeeds(t, "for server in statefulset/connect deploy/registry; do kubectl logs -n kafka $server; done | { grep -i 'AuthorizationException\\|not authorized' || true; }"); log != "" {
 		t.Error("the Role from acl grant --for lacks a permission")
 	}
 
@@ -143,11 +142,11 @@ func checkTeamsAreSeparate(t *testing.T) {
 	awaitStatus(t, "shop/checkout", "200", "GET "+connectURL+"/connectors/shop.archive/config", "GET "+registryURL+"/subjects/shop.orders-value/versions/1")
 }
 
-// checkWorkersForward makes a request that only the leader can serve, until both workers have had it.
+// checkWorkersForward sends each worker a request that only the leader can serve.
 func checkWorkersForward(t *testing.T) {
-	succeeds(t, "kubectl scale -n kafka deploy/connect --replicas 2\nkubectl rollout status -n kafka deploy/connect")
-	awaitStatus(t, "billing/checkout", "404", slices.Repeat([]restRequest{"DELETE " + connectURL + "/connectors/billing.absent"}, 20)...)
-	succeeds(t, "kubectl logs -n kafka -l app=connect --tail -1 | grep -o 'DELETE /connectors/billing.absent?forward=[a-z]*' | sort -u", "forward=")
+	succeeds(t, "kubectl scale -n kafka statefulset/connect --replicas 2\nkubectl rollout status -n kafka statefulset/connect")
+	awaitStatus(t, "billing/checkout", "404", "DELETE connect-0."+connectURL+"/connectors/billing.absent", "DELETE connect-1."+connectURL+"/connectors/billing.absent")
+	prints(t, "kubectl logs -n kafka -l app=connect -c istio-proxy --tail -1 | grep forward=", "DELETE /connectors/billing.absent?forward=")
 }
 
 // restRoutes lists the requests that each question of can-i stands for. % is the name.
@@ -186,7 +185,7 @@ func grantAtRandom(t *testing.T, random *rand.Rand) {
 }
 
 func checkCanIAgreesWithSidecars(t *testing.T) {
-	random := rand.New(rand.NewPCG(*scenarioSeed, 59)) //nolint:gosec // it must repeat
+	random := rand.New(rand.NewPCG(*scenarioSeed, 59))
 	grantAtRandom(t, random)
 	counts := map[bool]int{}
 	for _, client := range restClients {

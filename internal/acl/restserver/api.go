@@ -18,7 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// RoleNamespacesAnnotation, on a server's pods, sets restapi.API.RoleNamespaces as a comma-separated list.
+// RoleNamespacesAnnotation on a server's pods sets restapi.API.RoleNamespaces as a comma-separated list.
 const RoleNamespacesAnnotation = access.RoleGroup + "/role-namespaces"
 
 func accountOf(pods *links.End) string {
@@ -55,7 +55,8 @@ func (s *Server) API(ctx context.Context) (*restapi.API, error) {
 	if err := s.addOperators(ctx, api); err != nil {
 		return api, err
 	}
-	return api, api.Validate()
+	err := api.Validate()
+	return api, err
 }
 
 // addOperators adds the account of Strimzi's Cluster Operator, if that manages the connectors.
@@ -100,14 +101,10 @@ func (s *Server) CutOff(ctx context.Context, api *restapi.API, grants *restapi.G
 		}
 	}
 	replicas, _ := s.In.Root.At("spec", "replicas").Int()
-	if replicas > 1 && s.strimzi == nil && !slices.ContainsFunc(s.servicePorts(ctx), servicePort.routesPodIPs) {
-		all = append(all, "replicas that advertise their pod IP forward requests to their leader without mTLS, unless a headless Service has the port without a protocol")
+	// A sidecar routes an HTTP port by host name, so a request to a pod's IP has no mTLS.
+	named := s.Object.Kind == "StatefulSet" && s.advertises && slices.ContainsFunc(s.servicePorts(ctx), func(port servicePort) bool { return surroundings.Headless(port.service) })
+	if replicas > 1 && s.strimzi == nil && !named {
+		all = append(all, "replicas forward requests to their leader without mTLS, unless each advertises its name under a headless Service")
 	}
 	return all
-}
-
-// routesPodIPs reports whether a sidecar uses mTLS for a request to a pod's IP. On an HTTP port it routes by host name.
-func (p servicePort) routesPodIPs() bool {
-	protocol, _ := mesh.ProtocolOf(p.node)
-	return surroundings.Headless(p.service) && protocol == mesh.Sniffed
 }

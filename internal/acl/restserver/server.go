@@ -34,6 +34,8 @@ type Server struct {
 	state     surroundings.Surroundings
 	basePaths []string
 	tls       bool
+	// advertises is true if the config sets the host name at which replicas call each other.
+	advertises bool
 	// portsUnknown is true if Ports is only the default. authenticates is whether the server itself asks
 	// its clients for credentials.
 	portsUnknown  bool
@@ -115,6 +117,7 @@ func (s *Server) readProcess(p *workload.Process) {
 		s.basePaths = apicurioPaths
 	}
 	config, plain := broker.Of(p), false
+	s.advertises = config.Value("rest.advertised.host.name").Set || config.Value("host.name").Set
 	s.portsUnknown = config.Value(broker.ListenersProperty).Unknown && len(config.Listeners()) == 0
 	for _, listener := range config.RESTListeners(defaultPort(s.Pod, p)) {
 		if listener.Port == 0 {
