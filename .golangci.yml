@@ -134,6 +134,7 @@ linters:
             - github.com/sluice-dev/sluice/verdict
             - github.com/sluice-dev/sluice/internal/files
             - github.com/sluice-dev/sluice/internal/findings
+            - github.com/sluice-dev/sluice/internal/kafka/jaas
           deny:
             - { pkg: github.com/sluice-dev/sluice, desc: see the layers in docs/architecture.md }
         internal-repository:

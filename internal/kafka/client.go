@@ -90,7 +90,7 @@ func Connect(options Options) (*Client, error) {
 func (c *Client) Close() { c.client.Close() }
 
 // dial opens a connection, and completes the TLS handshake if there is one.
-func (o Options) dial(ctx context.Context, network, address string) (connection net.Conn, err error) {
+func (o *Options) dial(ctx context.Context, network, address string) (connection net.Conn, err error) {
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	if o.Dial != nil {

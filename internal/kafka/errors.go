@@ -85,7 +85,7 @@ func isAlert(err error) bool {
 }
 
 // explain says why an address returned no response, and what to do.
-func (o Options) explain(address string, err error) error {
+func (o *Options) explain(address string, err error) error {
 	if early, is := errors.AsType[*dialError](err); is {
 		return fmt.Errorf("connecting to %s: %w", address, early.error)
 	}
@@ -118,7 +118,7 @@ func (o Options) explain(address string, err error) error {
 }
 
 // closedAdvice lists the likely reasons for which a broker closes a connection.
-func (o Options) closedAdvice() string {
+func (o *Options) closedAdvice() string {
 	switch {
 	case o.TLS != nil && o.SASL == nil:
 		return "if the listener requires SASL or a client certificate, set them in --command-config"

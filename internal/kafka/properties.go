@@ -117,7 +117,7 @@ func readStore(path string) ([]byte, error) {
 }
 
 // Protocol returns the value of security.protocol that the options amount to.
-func (o Options) Protocol() string {
+func (o *Options) Protocol() string {
 	protocol := "PLAINTEXT"
 	if o.TLS != nil {
 		protocol = "SSL"

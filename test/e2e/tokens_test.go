@@ -122,7 +122,7 @@ func TestTokens(t *testing.T) {
 	if err != nil || strings.Contains(output, "Exception") {
 		t.Fatalf("the producer failed: %v\n%s", err, output)
 	}
-	succeeds(t, "kubectl exec -n kafka kafka -- /opt/kafka/bin/kafka-run-class.sh org.apache.kafka.tools.GetOffsetShell --bootstrap-server 127.0.0.1:9091 --topic orders", fmt.Sprintf("orders:0:%d\n", records))
+	succeeds(t, "kubectl exec -n kafka pod/kafka -- /opt/kafka/bin/kafka-run-class.sh org.apache.kafka.tools.GetOffsetShell --bootstrap-server 127.0.0.1:9091 --topic orders", fmt.Sprintf("orders:0:%d\n", records))
 	if succeeds(t, token) == firstToken {
 		t.Error("the client's token was not replaced")
 	}

@@ -60,7 +60,7 @@ func RolesOn(inv *Inventory, cluster string, server *restserver.Server, api *res
 		return nil, errors.New("its Kafka cluster is not in the input; name it with --cluster NAMESPACE/NAME")
 	}
 	target, err := sel.roleTarget(all)
-	if err = cmp.Or(err, errors.Join(all.Doubts...), sel.checkClusterLabels(all, target)); err != nil {
+	if err := cmp.Or(err, errors.Join(all.Doubts...), sel.checkClusterLabels(all, target)); err != nil {
 		return nil, err
 	}
 	return inv.Roles.ResolveREST(target, api), nil

@@ -19,6 +19,7 @@ const (
 	ambiguous    = "ambiguous"
 	encodedSlash = "encoded-slash"
 
+	//nolint:dupword // Lua
 	PathScript = `function envoy_on_request(request)
   local path, slashes = (request:headers():get(":path") or ""):match("^[^?]*"):gsub("%%2F", "/")
   if path:find("[^%w/._-]") or (path .. "/"):find("/%.%.?/") then

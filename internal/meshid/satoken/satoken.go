@@ -52,10 +52,10 @@ func (i Identity) HasTokens() bool { return i == Token || i == Both }
 
 // Naming returns the functions for a service account's first and second principal. also may be nil.
 func (i Identity) Naming(mesh func(namespace, name string) string) (first, also func(namespace, name string) string) {
-	switch {
-	case i == Token:
+	switch i {
+	case Token:
 		return Principal, nil
-	case i == Both:
+	case Both:
 		return mesh, Principal
 	default:
 		return mesh, nil

@@ -107,22 +107,27 @@ func (c *Cluster) Connect(ctx context.Context, security kafka.Options, wanted st
 	if err := checkPermission(ctx, config, running[0]); err != nil {
 		return nil, err
 	}
-	options.Dial = func(ctx context.Context, address string) (net.Conn, error) {
-		to, ok := routes[address]
-		if !ok {
-			return nil, fmt.Errorf("not a broker pod of Kafka cluster %s", c)
-		}
-		tunnel, err := openTunnel(ctx, config, c.Namespace, to.pod)
-		if err != nil {
-			return nil, fmt.Errorf("port-forward: %w", err)
-		}
-		return forward(ctx, tunnel, to.port, to.header)
-	}
+	options.Dial = c.dialer(routes)
 	var err error
 	if connection.Client, err = kafka.Connect(options); err != nil {
 		return nil, err
 	}
 	return connection, nil
+}
+
+// dialer returns a function that reaches the address of each route by port-forward.
+func (c *Cluster) dialer(routes map[string]route) func(context.Context, string) (net.Conn, error) {
+	return func(ctx context.Context, address string) (net.Conn, error) {
+		to, ok := routes[address]
+		if !ok {
+			return nil, fmt.Errorf("not a broker pod of Kafka cluster %s", c)
+		}
+		tunnel, err := openTunnel(ctx, c.config, c.Namespace, to.pod)
+		if err != nil {
+			return nil, fmt.Errorf("port-forward: %w", err)
+		}
+		return forward(ctx, tunnel, to.port, to.header)
+	}
 }
 
 // actAs records the first principal that the connection assumes.

@@ -101,7 +101,7 @@ func (l *listener) encryptedBy(ctx context.Context, pod *document.Node, member m
 	case member.Meshed() == mesh.Unknown:
 		return string(mesh.Unknown)
 	}
-	switch peer, known := mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: l.Home.Name.Namespace, Labels: pod.At("metadata", "labels"), Port: l.Port}); {
+	switch peer, known := mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: l.Name.Namespace, Labels: pod.At("metadata", "labels"), Port: l.Port}); {
 	case strings.EqualFold(peer.Mode, "STRICT"):
 		return "mesh"
 	case known == surroundings.Unknown:
@@ -115,7 +115,7 @@ func (l *listener) encryptedBy(ctx context.Context, pod *document.Node, member m
 
 func (l *listener) Named() facts.Subject { return subject }
 func (l *listener) Called() string {
-	return "listener " + l.Listener.Name + " of " + l.Home.Name.String()
+	return "listener " + l.Listener.Name + " of " + l.Name.String()
 }
 func (l *listener) Within() facts.Home { return l.Home }
 
