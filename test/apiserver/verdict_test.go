@@ -148,6 +148,8 @@ func (a *admitted) check(t *testing.T, r *reviewed, flags ...string) verdict.Ver
 		output.Changes[i].Location = verdict.Location{}
 	}
 	output.Skips = unplaced(output.Skips)
+	// The webhook may not read AuthorizationPolicies. Its own findings are not filtered, so it must not guess.
+	output.Findings = slices.DeleteFunc(output.Findings, func(finding verdict.Finding) bool { return finding.Rule == "security/rest-api-open" })
 	for i := range output.Findings {
 		output.Findings[i].About = ""
 		output.Findings[i].Location, output.Findings[i].Fix = verdict.Location{}, nil
