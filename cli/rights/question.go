@@ -124,11 +124,11 @@ func resourceNamed(word string) (access.Resource, error) {
 
 // readNeeds parses OPERATION[,OPERATION...] RESOURCE NAME and --partition.
 func (q *questionOptions) readNeeds(arguments []string) (request access.Request, err error) {
-	operations, err := q.operationsNamed(arguments[0])
-	if err != nil {
-		return request, err
-	}
 	rest := splitResource(arguments[1:])
+	operations, err := operationsNamed(arguments[0])
+	if err != nil {
+		return request, fmt.Errorf("%w; valid verbs: %s", err, strings.Join(q.verbsFor(rest), ", "))
+	}
 	if len(rest) == 0 {
 		return request, errNoQuestion
 	}
@@ -156,20 +156,28 @@ func (q *questionOptions) readNeeds(arguments []string) (request access.Request,
 	return request, nil
 }
 
-func (q *questionOptions) operationsNamed(list string) (all access.Operations, err error) {
+func operationsNamed(list string) (all access.Operations, err error) {
 	for word := range strings.SplitSeq(list, ",") {
 		operation, err := access.OperationNamed(word)
 		if err != nil {
-			return 0, fmt.Errorf("%w; valid verbs: %s", err, strings.Join(q.verbs(), ", "))
+			return 0, err
 		}
 		all |= operation
 	}
 	return all, nil
 }
 
-// verbs returns the words that may start a question.
-func (q *questionOptions) verbs() []string {
+// verbsFor returns the words that may start a question that goes on with rest.
+func (q *questionOptions) verbsFor(rest []string) []string {
 	words := []string{produce, consume}
+	if len(rest) > 0 {
+		if resource, err := resourceNamed(rest[0]); err == nil {
+			if resource != access.Topic {
+				words = nil
+			}
+			return append(words, operationWords(resource.Operations())...)
+		}
+	}
 	if !q.anyClient {
 		words = append(words, run)
 	}
@@ -177,7 +185,11 @@ func (q *questionOptions) verbs() []string {
 	for resource := range access.Resources() {
 		all |= resource.Operations()
 	}
-	for operation := range all.Each() {
+	return append(words, operationWords(all)...)
+}
+
+func operationWords(operations access.Operations) (words []string) {
+	for operation := range operations.Each() {
 		words = append(words, strings.ToLower(operation.String()))
 	}
 	return words
@@ -198,11 +210,11 @@ func (q *questionOptions) completeQuestion(_ *cobra.Command, arguments []string,
 	var words []string
 	switch {
 	case len(arguments) == 0:
-		words = q.verbs()
+		words = q.verbsFor(nil)
 	case len(arguments) == 1 && arguments[0] == run:
 		return nil, cobra.ShellCompDirectiveDefault // a properties file
 	case len(arguments) == 1:
-		operations, _ := q.operationsNamed(arguments[0]) // none for produce and consume
+		operations, _ := operationsNamed(arguments[0]) // none for produce and consume
 		words = resourceWords(operations)
 	}
 	return slices.DeleteFunc(words, func(word string) bool { return !strings.HasPrefix(word, typed) }), cobra.ShellCompDirectiveNoFileComp
