@@ -86,7 +86,7 @@ test-all: ## Run every stage of .ci/run, whatever the change touches
 integration := $(tested)
 
 .PHONY: test-integration
-test-integration: test-assets test-tools ## Test against a real API server, Istio's injector and other tools, built from source
+test-integration: build test-assets test-tools ## Test against a real API server, Istio's injector and other tools, built from source
 	@$(MAKE) --no-print-directory --keep-going --jobs 2 $(addsuffix /tested,$(filter $(integration),$(tested)))
 
 # Two modules run at once, because the first mostly waits.
@@ -102,7 +102,7 @@ test/api/tested: test_flags := -count=1 -v
 test-api: test/api/tested ## Compare the exported Go API with the releases; also part of test-integration
 
 .PHONY: test-helm
-test-helm: test-assets $(helm) $(helm4) ## Test every upgrade and rollback with Helm 3 and Helm 4; test-integration runs a subset
+test-helm: build test-assets $(helm) $(helm4) ## Test every upgrade and rollback with Helm 3 and Helm 4; test-integration runs a subset
 	SLUICE_HELM_MATRIX=1 $(GO) test -C test/apiserver -vet=off -count=1 -timeout 30m -run 'Helm|TestUpgradesFromReleases' .
 
 .PHONY: compare
