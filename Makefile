@@ -11,8 +11,10 @@ commit := $(shell git describe --always --dirty --abbrev=12 --exclude '*' 2>/dev
 VERSION ?= $(or $(release_tag),$(next_release)-dev$(addprefix -,$(commit)))
 
 export CGO_ENABLED := 0
-# Set for all commands, including tests and linters, because the build cache is keyed by this flag.
-export GOFLAGS := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
+# Set for all commands, including tests and linters, because the build cache is keyed by these flags.
+# Every program is linked without debug information, so the compiler need not spend time on it.
+build_flags := -trimpath -gcflags=all=-dwarf=false
+export GOFLAGS := $(filter-out $(build_flags),$(shell $(GO) env GOFLAGS)) $(build_flags)
 
 # Tests with heavy dependencies are separate modules, so that the root go.mod lists only what
 # ships. go test ./... does not enter them.

@@ -98,7 +98,7 @@ runs:
         if [ -n "$JOB_GOROOT" ]; then echo "$JOB_GOROOT/bin" >>"$GITHUB_PATH"; fi
         unset GOOS GOARCH GOFLAGS GOROOT
         export CGO_ENABLED=0 GOWORK=off GOTOOLCHAIN=local
-        go build -C "$GITHUB_ACTION_PATH" -trimpath -buildvcs=false -ldflags '-s -w' -o "$RUNNER_TEMP/sluice-action/sluice$(go env GOEXE)" .
+        go build -C "$GITHUB_ACTION_PATH" -trimpath -buildvcs=false -gcflags=all=-dwarf=false -ldflags '-s -w' -o "$RUNNER_TEMP/sluice-action/sluice$(go env GOEXE)" .
     # Saved before the check, because actions/cache would not save after a failed job.
     - uses: actions/cache/save@v4
       if: steps.release.outputs.downloaded != 'true' && steps.cache.outputs.cache-hit != 'true'

@@ -16,9 +16,9 @@ var programs = []struct{ name, source, path string }{
 	{"sluice-wait", "./wait/sluice-wait", "/sluice-wait"},
 }
 
-// build compiles a binary reproducibly, without local paths or a build ID.
+// build compiles a binary reproducibly, without local paths, debug information or a build ID.
 func build(ctx context.Context, root, source, version, system, architecture, out string) error {
-	command := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false",
+	command := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-gcflags=all=-dwarf=false",
 		"-ldflags", "-s -w -buildid= -X github.com/sluice-dev/sluice/cli.version="+version+" -X main.version="+version, "-o", out, source)
 	command.Dir = root
 	command.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH="+architecture, "GOAMD64=v1", "GOARM64=v8.0", "GOFLAGS=", "GOWORK=off")

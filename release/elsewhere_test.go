@@ -79,7 +79,7 @@ func TestGoInstallGivesAWorkingProgram(t *testing.T) {
 		// proxy.
 		"GOPRIVATE=github.com/sluice-dev/sluice", "GOSUMDB=off", "GOMODCACHE=" + filepath.Join(home, "modules"),
 		"GOPROXY=file://" + filepath.Join(run(nil, "go", "env", "GOMODCACHE"), "cache", "download") + "," + run(nil, "go", "env", "GOPROXY"),
-		"GOFLAGS=-modcacherw -trimpath", "CGO_ENABLED=0", "GOWORK=off", "GOBIN=" + programs,
+		"GOFLAGS=-modcacherw " + run(nil, "go", "env", "GOFLAGS"), "CGO_ENABLED=0", "GOWORK=off", "GOBIN=" + programs,
 	}, "go", "install", "github.com/sluice-dev/sluice@"+version)
 	works(t, filepath.Join(programs, "sluice"), version)
 }

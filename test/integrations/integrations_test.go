@@ -37,7 +37,7 @@ func absolute(t *testing.T, path string) string {
 }
 
 // buildFlags match those of make build, so that the build cache is reused.
-const buildFlags = "GOFLAGS=-trimpath -buildvcs=false"
+const buildFlags = "GOFLAGS=-trimpath -buildvcs=false -gcflags=all=-dwarf=false"
 
 // sluice builds the CLI into a temporary directory.
 func sluice(t *testing.T) string {
