@@ -174,11 +174,15 @@ vet: ## Run go vet on every module
 
 modules := . $(nested)
 
+# golangci-lint keeps a cache for each go.mod that it is started under, and most of its time goes into
+# the dependencies that the modules share. So it always starts here, with a workspace of one module.
 .PHONY: lint
 lint: $(golangci_lint) ## Run golangci-lint on every module
-	@failed=; for module in $(filter . $(nested),$(modules)); do \
+	@work=$$(mktemp -d) && trap 'rm -r "$$work"' EXIT && export GOWORK=$$work/go.work GOGC=400 GOMEMLIMIT=5GiB; \
+	failed=; for module in $(filter . $(nested),$(modules)); do \
 		echo "golangci-lint run in $$module"; \
-		(cd $$module && $(golangci_lint) run --allow-parallel-runners --config $(CURDIR)/.golangci.yml ./...) || failed=yes; \
+		rm -f "$$GOWORK" && $(GO) work init $(CURDIR)/$$module && \
+			$(golangci_lint) run --allow-parallel-runners ./$$module/... || failed=yes; \
 	done; test -z "$$failed"
 
 # Runs $(1) for each fuzz target: $$target of the package in $$dir.
