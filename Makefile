@@ -2,6 +2,9 @@
 
 GO ?= go
 FUZZTIME ?= 20s
+# SHORT=1 limits the slow tests to one version of each server, and skips those with the longest builds.
+SHORT ?=
+short := $(if $(SHORT),-short)
 ARCHITECTURES ?= amd64,arm64
 # A clean checkout of a tag is that release. Any other build is named after the next release and its
 # commit, as cli/version.go does for go build.
@@ -82,7 +85,7 @@ test: ## Run the root module's tests; needs only Go
 	$(GO) test -vet=off ./...
 
 .PHONY: test-all
-test-all: ## Run every stage of .ci/run, whatever the change touches
+test-all: ## Run every stage of .ci/run in full, with the version matrices and the mesh
 	.ci/run --all
 
 integration := $(tested)
@@ -94,7 +97,7 @@ test-integration: build test-assets test-tools ## Test against a real API server
 # Two modules run at once, because the first mostly waits.
 .PHONY: $(tested:%=%/tested)
 $(tested:%=%/tested): %/tested:
-	$(GO) test -C $* -vet=off -timeout 60m $(test_flags) ./...
+	$(GO) test -C $* -vet=off -timeout 60m $(short) $(test_flags) ./...
 
 # This test reads the source through go list, so Go's test cache cannot tell when it has changed.
 # -v shows if it was skipped for lack of git history.
@@ -119,7 +122,7 @@ compare: build ## Show which outputs of the commands differ from those of the co
 	diff -ru bin/compare/before bin/compare/after
 
 .PHONY: test-tools
-test-tools: $(helm) $(helm4) $(kustomize) $(conftest) $(pre_commit) $(promtool) ## Build the third-party tools that the tests use
+test-tools: $(helm) $(helm4) $(kustomize) $(if $(SHORT),,$(conftest)) $(pre_commit) $(promtool) ## Build the third-party tools that the tests use
 
 .PHONY: test-browser
 test-browser: ## Test the audit page in Chromium, and save screenshots in bin/screenshots
@@ -133,10 +136,10 @@ screenshot: test-browser ## Update the audit screenshot in the docs
 
 .PHONY: test-servers
 test-servers: principal test-assets ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi
-	$(servers_test) ./...
+	$(servers_test) $(short) ./...
 
 # Go's test cache cannot tell when the plugin's jar has changed.
-servers_test = $(GO) test -C test/servers -count=1 -timeout 60m
+servers_test = $(GO) test -C test/servers -vet=off -count=1 -timeout 60m
 
 .PHONY: test-old-producers
 test-old-producers: principal ## Test old Java and Python producers against Kafka 3.9, 4.3 and 4.4; needs Python 3.11 or older
@@ -162,7 +165,7 @@ concurrent = $(sort $(dir $(shell git grep -lE '^\s+go [a-z]|\.Go.func|sync\.(Ma
 .PHONY: race
 race: export CGO_ENABLED := 1
 race: ## Run the concurrent packages' tests under the race detector; needs a C compiler
-	$(GO) test -race -vet=off $(addprefix ./,$(concurrent)) ./pipeline
+	$(GO) test -race -vet=off -short $(addprefix ./,$(concurrent)) ./pipeline
 
 include test/assets.mk test/cluster.mk principal/principal.mk
 

@@ -51,6 +51,9 @@ func TestErrorsInALargeListAreReported(t *testing.T) {
 }
 
 func TestALargeListIsReadAndChanged(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow under the race detector, and not concurrent")
+	}
 	many := "[" + strings.Repeat("1,", MaxNodes/2+1) + "1]"
 	for _, text := range []string{
 		"items:\n- a: " + many + "\n  b: 2\n- a: " + many + "\n  b: 3\nkind: List\n",

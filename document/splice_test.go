@@ -71,6 +71,9 @@ func spliceGolden(t *testing.T, name string) {
 }
 
 func TestALargeDocumentIsSplicedInLinearTime(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow under the race detector, and not concurrent")
+	}
 	for _, text := range []string{
 		"items:\n" + strings.Repeat("- name: x\n  env:\n  - name: a\n", 20_000),
 		`{"items":[` + strings.Repeat(`{"name":"x","env":[{"name":"a"}]},`, 20_000) + `{"env":[{}]}]}`,

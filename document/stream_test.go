@@ -236,6 +236,9 @@ func TestHostileInputIsRejected(t *testing.T) {
 
 // Each of these inputs takes quadratic time in a naive parser.
 func TestOddLargeInputIsReadInLinearTime(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow under the race detector, and not concurrent")
+	}
 	const size = 1 << 20
 	fill := func(pattern string) string { return strings.Repeat(pattern, size/len(pattern)) }
 	keys := bigMapping(50_000)
@@ -293,6 +296,9 @@ func laughs(opening, closing string, levels int) string {
 }
 
 func TestALargeFileIsReadInOneLineOrInMany(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow under the race detector, and not concurrent")
+	}
 	entry := `{name: "é", value: 'x'}`
 	long := "a: [" + strings.Repeat(entry+", ", 100_000) + entry + "]\n"
 	many := "a:\n" + strings.Repeat("- "+entry+"\n", 100_001)

@@ -17,8 +17,10 @@ principal: ## Build bin/sluice-principal.jar, the Kafka plugin; needs a JDK and 
 .PHONY: principal-test
 principal-test: ## Test the Kafka plugin with Kafka 3.9, 4.3 and 4.4, and that it is reproducible
 	$(maven) package
+ifeq ($(SHORT),)
 	$(maven) -Pkafka-4.3 -Dmaven.main.skip=true test
 	$(maven) -Pkafka-4 -Dmaven.main.skip=true test
+endif
 	@$(principal_again)
 
 .PHONY: principal-cost

@@ -54,6 +54,9 @@ func works(t *testing.T, program, version string) {
 
 // go install fetches a tagged version, here from a copy of this repository.
 func TestGoInstallGivesAWorkingProgram(t *testing.T) {
+	if testing.Short() {
+		t.Skip("this compiles the whole module again")
+	}
 	home, version := t.TempDir(), sourceVersion(t)
 	repository, programs := filepath.Join(home, "sluice.git"), filepath.Join(home, "bin")
 	run := func(environment []string, arguments ...string) string {

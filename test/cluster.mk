@@ -84,9 +84,9 @@ e2e-short: $(gotestsum) $(helm) ## Run the basic end-to-end tests and those that
 	touched=$$(test/touched claims) && both=$$(test/touched mesh) && export SLUICE_BOTH_HALVES=$$both && \
 		$(e2e_short) -run "^($(first_claims)$$(printf '|%s$$' $$touched))"
 
-# A fixed set, because the claims that a large change touches take longer than CI may.
+# A fixed set, because the claims that a large change touches take over half an hour.
 .PHONY: e2e-smoke
-e2e-smoke: $(gotestsum) $(helm) ## Run the end-to-end tests that CI runs
+e2e-smoke: $(gotestsum) $(helm) ## Run the end-to-end tests that a pull request must pass
 	$(e2e_short) -run '^($(first_claims)|TestForgedHeadersAreRejected|TestInjectedIdentity|TestCanConnectAgrees)'
 
 # An earlier revision's programs and plugin, built by its own Makefile.

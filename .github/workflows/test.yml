@@ -1,4 +1,5 @@
-# Runs .ci/run. A pull request gets the stages that it can affect, and main gets all of them.
+# Runs .ci/run, and in separate jobs the version matrices and the mesh tests that it leaves out. A pull
+# request gets the stages that it can affect, and main gets all of them.
 name: test
 on:
   pull_request:
@@ -14,6 +15,17 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 100
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # A job with stages runs only if that pattern matches one of the change's stages in test/stages.
+        include:
+          - { name: test, command: .ci/run }
+          - { name: plugin, stages: plugin, command: make principal-test }
+          - { name: servers, stages: servers, command: make test-servers }
+          - { name: integration, stages: ".*/.*|release", command: make test-integration }
+          - { name: mesh, stages: mesh, command: make cluster e2e-smoke }
     steps:
       - uses: actions/checkout@v4
         with:
@@ -30,11 +42,15 @@ jobs:
           cache: maven
       # The mesh stage needs root. The files go back to the runner, so that it can save the caches.
       - name: Run the stages
+        env:
+          STAGES: ${{ matrix.stages }}
         run: |
+          affected=$(test/touched stages)
+          if [ -n "$STAGES" ] && ! grep -Exq "$STAGES" <<<"$affected"; then exit 0; fi
           trap 'sudo chown -R "$USER" "$HOME/.cache" "$HOME/go" "$GITHUB_WORKSPACE"' EXIT
-          sudo --preserve-env env "PATH=$PATH" .ci/run
+          sudo --preserve-env env "PATH=$PATH" ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: logs
+          name: logs-${{ matrix.name }}
           path: bin/ci

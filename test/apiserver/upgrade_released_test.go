@@ -25,6 +25,9 @@ type oldRelease struct {
 }
 
 func TestUpgradesFromReleases(t *testing.T) {
+	if testing.Short() {
+		t.Skip("-short upgrades only from the latest release")
+	}
 	for _, old := range []*oldRelease{{commit: "976e3f8", tooOld: true}, {commit: "5e3bb6e"}} {
 		t.Run(old.commit, func(t *testing.T) {
 			old.build(t)

@@ -8,6 +8,9 @@ import (
 
 // Unlike OPA, conftest evaluates each element of the input array separately.
 func TestConftestFindsWhatCheckFinds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("conftest takes minutes to build")
+	}
 	directory := written(t, map[string]string{
 		"kafka.yaml": example(t, "kafka.yaml"), "namespace.yaml": example(t, "namespace.yaml"), "zookeeper.yaml": example(t, "zookeeper.yaml"),
 	})

@@ -94,7 +94,7 @@ func TestCommandsGiveABrokerTheACLs(t *testing.T) {
 		{Pattern: access.Pattern{Resource: access.DelegationToken, Name: "token"}, Principal: "User:a", Host: "*", Operation: access.Describe},
 		{Pattern: access.Pattern{Resource: access.User, Name: "User:b"}, Principal: "User:a", Host: "*", Operation: access.CreateTokens},
 	}, access.Config{}).Bindings()
-	for _, r := range KafkaReleases {
+	for _, r := range matrix(KafkaReleases) {
 		t.Run(r.Version, func(t *testing.T) {
 			broker := fmt.Sprintf("127.0.0.1:%d", authorizing(t, r))
 			var commands []string

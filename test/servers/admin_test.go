@@ -20,6 +20,14 @@ import (
 
 var long = flag.Bool("long", false, "test with every Kafka release and old client, and with many more ACL sets")
 
+// matrix returns the releases to test: all, or with -short the last, which is the newest.
+func matrix[R any](releases []R) []R {
+	if testing.Short() {
+		return releases[len(releases)-1:]
+	}
+	return releases
+}
+
 // quickStart shortens the creation of the internal topics, and a restart.
 const quickStart = `offsets.topic.num.partitions=1
 transaction.state.log.num.partitions=1

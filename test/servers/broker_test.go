@@ -126,7 +126,7 @@ func TestAuthorizedOperationsMatchTheACLs(t *testing.T) {
 		acl(access.Topic, "pay", true, access.All, false),
 		acl(access.Topic, "payroll", false, access.Write, true),
 	}, access.Config{})
-	for _, r := range KafkaReleases {
+	for _, r := range matrix(KafkaReleases) {
 		t.Run(r.Version, func(t *testing.T) {
 			g := anonymously(t, r, "info")
 			address := fmt.Sprintf("127.0.0.1:%d", g.clients)

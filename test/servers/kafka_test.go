@@ -52,7 +52,7 @@ offsets.topic.replication.factor=1
 // A broker answers ApiVersions before SASL authentication, and sends a ServerHello on a TLS
 // listener.
 func TestKafkaAnswersOnEachOfItsListeners(t *testing.T) {
-	for _, r := range KafkaReleases {
+	for _, r := range matrix(KafkaReleases) {
 		t.Run(r.Version, func(t *testing.T) {
 			c := startKafka(t, r)
 			answers(t, target.Kafka, c.plain)

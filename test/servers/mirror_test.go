@@ -38,7 +38,7 @@ plugin.discovery=service_load
 }
 
 func TestWhatMirrorMakerNeedsInBothClusters(t *testing.T) {
-	for _, r := range KafkaReleases {
+	for _, r := range matrix(KafkaReleases) {
 		t.Run(r.Version, func(t *testing.T) {
 			configuration := mirror("A", "B") + login("mirror")
 			var nodes []*guarded

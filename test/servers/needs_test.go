@@ -74,7 +74,7 @@ func (g *guarded) asks(t *testing.T, c *tried, needs []access.Requirement) {
 }
 
 func TestRequiredPermissionsAreSufficientAndUsed(t *testing.T) {
-	for _, r := range KafkaReleases {
+	for _, r := range matrix(KafkaReleases) {
 		t.Run(r.Version, func(t *testing.T) {
 			all := kinds(t, "")
 			var users []string

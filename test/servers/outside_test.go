@@ -58,7 +58,7 @@ spec:
 // With the listener that sluice inject adds, a broker starts, requires a client certificate, and
 // advertises its gateway hostname.
 func TestBrokerStartsWithTheExternalListener(t *testing.T) {
-	for _, r := range KafkaReleases {
+	for _, r := range matrix(KafkaReleases) {
 		t.Run(r.Version, func(t *testing.T) {
 			directory, free := t.TempDir(), port.Free(t, 3)
 			pair, certificate := selfSigned(t)

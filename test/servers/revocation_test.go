@@ -46,7 +46,7 @@ func TestEveryRevocationTakesEffect(t *testing.T) {
 		revokeAtRandom(t, configure(t, old, "info", users, "zookeeper.connect=127.0.0.1:%d\nbroker.id=1\nlisteners=CLIENT_LISTENERS\n"+
 			"authorizer.class.name=kafka.security.authorizer.AclAuthorizer\n", zooKeeper.client[0]), true)
 	})
-	for _, r := range KafkaReleases {
+	for _, r := range matrix(KafkaReleases) {
 		t.Run(r.Version, func(t *testing.T) { revokeAtRandom(t, prepare(t, r, "info", users...), r.Version == old.Version) })
 	}
 }

@@ -49,7 +49,7 @@ func (in strimziInput) manifests(t *testing.T) string {
 }
 
 func TestStrimziAcceptsWhatInjectWrites(t *testing.T) {
-	for _, release := range strimziReleases {
+	for _, release := range matrix(strimziReleases) {
 		t.Run(release.version, func(t *testing.T) {
 			run := strimziRun{release, release.load(t)}
 			for _, api := range release.served {

@@ -35,14 +35,14 @@ func TestTheLogOfAHealthyServerHasNoSymptom(t *testing.T) {
 			t.Errorf("it leads to %q", led)
 		}
 	}
-	for _, r := range KafkaReleases {
+	for _, r := range matrix(KafkaReleases) {
 		t.Run("kafka "+r.Version, func(t *testing.T) {
 			c := startKafka(t, r)
 			answers(t, target.Kafka, c.plain)
 			healthy(t, c.process)
 		})
 	}
-	for _, r := range ZooKeeperReleases {
+	for _, r := range matrix(ZooKeeperReleases) {
 		t.Run("zookeeper "+r.Version, func(t *testing.T) {
 			e := newEnsemble(t, r, 3)
 			var servers []*Process

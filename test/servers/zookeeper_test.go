@@ -52,7 +52,7 @@ func (e *ensemble) start(t *testing.T, server int) *Process {
 
 func eachZooKeeper(t *testing.T, test func(t *testing.T, r Release)) {
 	t.Helper()
-	for _, r := range ZooKeeperReleases {
+	for _, r := range matrix(ZooKeeperReleases) {
 		t.Run(r.Version, func(t *testing.T) { test(t, r) })
 	}
 }
@@ -94,7 +94,7 @@ func TestReadOnlyZooKeeperIsNotReady(t *testing.T) {
 }
 
 func TestZooKeeperWithTLSSendsItsServerHello(t *testing.T) {
-	for _, r := range ZooKeeperReleases[1:] {
+	for _, r := range matrix(ZooKeeperReleases[1:]) {
 		t.Run(r.Version, func(t *testing.T) {
 			e := newEnsemble(t, r, 1)
 			secure := port.Free(t, 1)[0]
