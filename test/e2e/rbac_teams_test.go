@@ -103,5 +103,18 @@ sluice acl grant create,delete topic 'billing.*' --as deploy/invoices --role-nam
 
 	succeeds(t, shop+greedy+"delete -f -\nkubectl delete "+approval+"\nsluice acl status --wait")
 	denied("reading after the revocation", consume())
+
+	// The consumer group is still granted. A later step would count its delayed removal as its own.
+	succeeds(t, billing+"kubectl get rolebindings -o name | grep invoices | xargs kubectl delete")
+	eventually(t, "the removal of billing's ACLs", func(ctx context.Context) error {
+		filter := kadm.NewACLs().AnyResource().ResourcePatternType(kadm.ACLPatternAny).Allow("User:spiffe://cluster.local/ns/billing/sa/invoices").AllowHosts().Operations()
+		results, err := e.admin.DescribeACLs(ctx, filter)
+		for _, result := range results {
+			if err = errors.Join(err, result.Err); len(result.Described) > 0 {
+				return fmt.Errorf("Kafka lists %v", result.Described)
+			}
+		}
+		return err
+	})
 	return "with only their namespaces' admin roles, one team requests a topic, the other approves, and the first waits, consumes and is revoked; neither can write to or delete the other's topic"
 }
