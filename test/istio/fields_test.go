@@ -16,6 +16,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 
+	"github.com/sluice-dev/sluice/internal/files/fieldtable"
 	"github.com/sluice-dev/sluice/internal/network/fields"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -75,10 +76,10 @@ func goType(of reflect.Type) apiType {
 }
 
 // apiPaths returns the paths of a type's fields, and of those below the paths that the table nests.
-func apiPaths(of apiType, prefix string, table map[string]fields.Status) (paths []string) {
+func apiPaths(of apiType, prefix string, table fieldtable.Table) (paths []string) {
 	for name, field := range of() {
 		paths = append(paths, prefix+name)
-		if table[prefix+name] == fields.Nested {
+		if table[prefix+name] == fieldtable.Nested {
 			paths = append(paths, apiPaths(field, prefix+name+".", table)...)
 		}
 	}
@@ -103,7 +104,7 @@ func TestFieldTableMatchesAPITypes(t *testing.T) {
 			table := fields.Paths(kind)
 			paths := apiPaths(spec, "", table)
 			for _, path := range paths {
-				if table[path] == fields.Unlisted {
+				if table[path] == fieldtable.Unlisted {
 					t.Errorf("%s is not classified; add it to internal/network/fields/table.go", path)
 				}
 			}
@@ -120,7 +121,7 @@ func TestFieldTableMatchesIstioAnnotations(t *testing.T) {
 	known := map[string]bool{}
 	for _, one := range annotation.AllResourceAnnotations() {
 		known[one.Name] = true
-		if strings.Contains(one.Name, "istio.io/") && fields.AnnotationStatus(one.Name) == fields.Unlisted {
+		if strings.Contains(one.Name, "istio.io/") && fields.AnnotationStatus(one.Name) == fieldtable.Unlisted {
 			t.Errorf("%s is not classified; add it to internal/network/fields/table.go", one.Name)
 		}
 	}
