@@ -188,7 +188,7 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) error {
 		return err
 	}
 	inputs := c.inputs(ctx, arguments)
-	environments, err := c.Environments(ctx, inputs, nil)
+	environments, err := c.Environments(ctx, inputs)
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -164,6 +163,8 @@ type companionWriter struct {
 type generatedObject struct {
 	name, owner verdict.Object
 	text        []byte
+	// from is the input that has the owner, or nil.
+	from *app.Input
 }
 
 func joinObjects(objects []generatedObject) []byte {
@@ -175,10 +176,12 @@ func joinObjects(objects []generatedObject) []byte {
 }
 
 func writeCompanions(ctx context.Context, a *app.App, arguments []string, output, cluster string, files *pipeline.Files, remote remoteObjects) error {
-	inputs, err := a.Deployment(ctx, arguments)
+	a.Writes = true
+	deployment, err := a.Deployment(ctx, arguments)
 	if err != nil {
 		return err
 	}
+	inputs := deployment.Inputs
 	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
 		return err
@@ -204,7 +207,10 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	if err := all.addPlaintextRules(ctx, review, inputs); err != nil {
 		return err
 	}
-	if err := all.withholdHarmful(ctx, unchanged); err != nil {
+	if err := all.withholdHarmful(ctx, unchanged, func(generatedObject) bool { return true }); err != nil {
+		return err
+	}
+	if err := all.protectOthers(ctx, deployment.Environment); err != nil {
 		return err
 	}
 	if err := all.write(output); err != nil {
@@ -215,30 +221,6 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	}
 	return outcome.Exit()
 }
-
-// withholdHarmful drops the objects that would break a connection between the manifests.
-func (b *companionWriter) withholdHarmful(ctx context.Context, unchanged *impact) error {
-	harmful, err := unchanged.harmful(ctx, len(b.generated), func(chosen []int) map[string][]byte {
-		var objects []generatedObject
-		for _, i := range chosen {
-			objects = append(objects, b.generated[i])
-		}
-		return map[string][]byte{"(generated)": joinObjects(objects)}
-	})
-	var kept []generatedObject
-	for i, one := range b.generated {
-		if broken, withheld := harmful[i]; withheld {
-			delete(b.written, one.name)
-			err = cmp.Or(err, b.logf("%s: %s skipped: %s [%s]", one.owner, one.name, broken, codeBlocksClient))
-		} else {
-			kept = append(kept, one)
-		}
-	}
-	b.generated = kept
-	return err
-}
-
-const codeBlocksClient verdict.Code = "companions/blocks-client"
 
 // write writes the objects for both clusters, or for neither.
 func (b *companionWriter) write(output string) error {
@@ -283,7 +265,7 @@ func (b *companionWriter) input(ctx context.Context, r *app.Review, in *app.Inpu
 				continue
 			}
 			b.workloads++
-			if err := b.add(&found); err != nil {
+			if err := b.add(&found, in); err != nil {
 				return problems, err
 			}
 		}
@@ -302,7 +284,7 @@ func (b *companionWriter) addPlaintextRules(ctx context.Context, r *app.Review, 
 	}
 	for _, found := range network.Unruled(ctx) {
 		b.workloads = max(b.workloads, 1)
-		if err := b.add(&found); err != nil {
+		if err := b.add(&found, nil); err != nil {
 			return err
 		}
 	}
@@ -310,7 +292,7 @@ func (b *companionWriter) addPlaintextRules(ctx context.Context, r *app.Review, 
 }
 
 // add collects the companions of one workload and reports the omitted ones.
-func (b *companionWriter) add(found *pipeline.ObjectCompanions) error {
+func (b *companionWriter) add(found *pipeline.ObjectCompanions, from *app.Input) error {
 	for i := range found.Left {
 		left := &found.Left[i]
 		if err := b.logf("%s:%d:%d: %s: %s [%s]", left.File, left.Line, left.Column, left.Object, left.Message, left.Reason); err != nil {
@@ -331,7 +313,7 @@ func (b *companionWriter) add(found *pipeline.ObjectCompanions) error {
 		case b.gap != nil && enforces(missing.Object.Kind, string(text)):
 			err = b.logf("%s: %s skipped: %s [%s]", found.Object, missing.Object, mayBlock(b.gap), codeBlocksClient)
 		case !ok:
-			b.generated = append(b.generated, generatedObject{name: missing.Object, owner: found.Object, text: text})
+			b.generated = append(b.generated, generatedObject{name: missing.Object, owner: found.Object, text: text, from: from})
 			b.written[missing.Object] = content
 		case bytes.Equal(before, content):
 			err = b.logf("%s: %s was already generated for another workload [%s]", found.Object, missing.Object, verdict.CompanionAlready)

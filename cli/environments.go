@@ -59,7 +59,7 @@ type partJSON struct {
 }
 
 func listEnvironments(ctx context.Context, a *app.App, arguments []string, asJSON bool) error {
-	environments, err := a.Environments(ctx, a.Inputs(arguments), nil)
+	environments, err := a.Environments(ctx, a.Inputs(arguments))
 	if err != nil {
 		return err
 	}

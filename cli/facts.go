@@ -62,10 +62,11 @@ receives, so you can run the rules with OPA or conftest.`,
 }
 
 func printFacts(ctx context.Context, a *app.App, arguments []string, asWritten, asJSON bool) error {
-	inputs, err := a.Deployment(ctx, arguments)
+	deployment, err := a.Deployment(ctx, arguments)
 	if err != nil {
 		return err
 	}
+	inputs := deployment.Inputs
 	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
 		return err

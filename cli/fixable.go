@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
@@ -16,6 +17,8 @@ type fixCollector struct {
 	// taken holds those of earlier environments, and created the file that each new object goes into.
 	taken   map[fixKey]bool
 	created map[createdObject]bool
+	// checked holds the results of the environments that were needed so far.
+	checked map[*app.Environment]*checkedEnvironment
 }
 
 type createdObject struct {
@@ -24,89 +27,130 @@ type createdObject struct {
 	place string
 }
 
+// checkedEnvironment has the findings of an environment, and gap is its unread input that may hold clients, or nil.
+type checkedEnvironment struct {
+	findings []verdict.Finding
+	gap      *unread.Item
+}
+
 // fixes returns the findings that have a fix. A fix in the source of a rendered object counts if the rendered
 // object has that finding too.
 func (c *checkOptions) fixes(ctx context.Context, arguments []string) ([]verdict.Finding, error) {
-	environments, err := c.Quiet().Environments(ctx, c.inputs(ctx, arguments), nil)
+	environments, err := c.Quiet().Environments(ctx, c.inputs(ctx, arguments))
 	if err != nil {
 		return nil, err
 	}
 	clear(c.refused) // an earlier fix may have made one harmless
-	collector := &fixCollector{checkOptions: c, taken: map[fixKey]bool{}, created: map[createdObject]bool{}}
+	f := &fixCollector{checkOptions: c, taken: map[fixKey]bool{}, created: map[createdObject]bool{}, checked: map[*app.Environment]*checkedEnvironment{}}
 	for _, environment := range environments {
-		if err := collector.addEnvironment(ctx, environment, arguments); err != nil {
+		own, err := f.check(ctx, environment, arguments)
+		if err != nil {
 			return nil, err
 		}
+		for i := range own.findings {
+			finding := &own.findings[i]
+			if finding.Fix == nil || finding.Fix.Refused != "" || f.refused[keyOfFix(finding)] != "" {
+				continue
+			}
+			if err := f.vet(ctx, environment, finding, arguments); err != nil {
+				return nil, err
+			}
+			f.add(environment.Name, finding)
+		}
 	}
-	return collector.all, nil
+	return f.all, nil
 }
 
-func (f *fixCollector) addEnvironment(ctx context.Context, environment *app.Environment, arguments []string) error {
+func (f *fixCollector) check(ctx context.Context, environment *app.Environment, arguments []string) (*checkedEnvironment, error) {
+	if known := f.checked[environment]; known != nil {
+		return known, nil
+	}
 	quiet := f.Quiet()
+	quiet.Writes = true
 	quiet.Inputs(arguments) // for the files that it skips
 	quiet.Use(environment)
 	quiet.DoubtCharts(environment)
 	if err := f.startPass(ctx, environment); err != nil {
-		return err
+		return nil, err
 	}
-	findings, err := f.findings(ctx, quiet, environment.Inputs(), true)
+	own, err := f.findings(ctx, quiet, environment.Inputs(), true)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	gap := unread.First(quiet.Unread().All(), (*unread.Scope).MayHideClients)
+	f.checked[environment] = own
 	if written := environment.Written(); written != nil && f.fix {
 		reported := map[sourceLine]bool{}
-		for i := range findings {
-			reported[sourceLineOf(&findings[i])] = findings[i].Fix != nil && findings[i].Fix.Refused != ""
+		for i := range own.findings {
+			reported[sourceLineOf(&own.findings[i])] = own.findings[i].Fix != nil && own.findings[i].Fix.Refused != ""
 		}
 		more, err := f.findings(ctx, quiet, written, false)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		for i := range more {
-			if reported[sourceLineOf(&more[i])] {
-				findings = append(findings, more[i])
-			}
-		}
+		own.findings = append(own.findings, slices.DeleteFunc(more.findings, func(finding verdict.Finding) bool { return !reported[sourceLineOf(&finding)] })...)
 	}
-	for i := range findings {
-		f.add(environment.Name, &findings[i], gap)
-	}
-	return nil
+	return own, nil
 }
 
-func (f *fixCollector) findings(ctx context.Context, a *app.App, inputs []*app.Input, onlyNew bool) (all []verdict.Finding, err error) {
+func (f *fixCollector) findings(ctx context.Context, a *app.App, inputs []*app.Input, onlyNew bool) (*checkedEnvironment, error) {
 	review, _, err := a.Prepare(ctx, inputs)
 	if err != nil {
 		return nil, err
 	}
+	all := &checkedEnvironment{}
 	err = f.evaluate(ctx, review, inputs, func(result *app.ReviewedInput) error {
 		if onlyNew {
 			f.known.suppress(result.Report)
 		}
 		for i := range result.Report.Objects {
-			all = append(all, result.Report.Objects[i].Verdict.Findings...)
+			all.findings = append(all.findings, result.Report.Objects[i].Verdict.Findings...)
 		}
 		return nil
 	})
+	all.gap = unread.First(review.Unread(), (*unread.Scope).MayHideClients)
 	return all, err
 }
 
-// add takes a finding's fix. gap is unread input that may hold clients, or nil.
-func (f *fixCollector) add(environment string, finding *verdict.Finding, gap *unread.Item) {
+// vet refuses the fix for a policy if an environment that has its file has unread input, or needs other clients in it.
+func (f *fixCollector) vet(ctx context.Context, own *app.Environment, finding *verdict.Finding, arguments []string) error {
+	fix, text := finding.Fix, textOf(finding.Fix)
+	if fix.Creates == nil || !enforces(fix.Creates.Kind, text) && fix.Creates.Kind != "AuthorizationPolicy" {
+		return nil
+	}
+	for _, environment := range append([]*app.Environment{own}, own.Others...) {
+		if environment != own && (environment.Unlisted || !environment.Uses(fix.File)) {
+			continue
+		}
+		other, err := f.check(ctx, environment, arguments)
+		switch {
+		case err != nil:
+			return err
+		case other.gap != nil && enforces(fix.Creates.Kind, text):
+			f.refused[keyOfFix(finding)] = mayBlock(other.gap)
+		case environment != own && slices.ContainsFunc(other.findings, func(one verdict.Finding) bool {
+			return one.Fix != nil && one.Fix.Refused == "" && one.Fix.File == fix.File && one.Fix.Creates != nil && *one.Fix.Creates == *fix.Creates && textOf(one.Fix) != text
+		}):
+			f.refused[keyOfFix(finding)] = "the environments " + own.Name + " and " + environment.Name + " share " + fix.File + ", and need different policies; run sluice companions with --env"
+		}
+	}
+	return nil
+}
+
+func textOf(fix *verdict.Fix) string {
+	var text strings.Builder
+	for _, edit := range fix.Edits {
+		text.WriteString(edit.Text)
+	}
+	return text.String()
+}
+
+// add takes a finding's fix, unless it was refused.
+func (f *fixCollector) add(environment string, finding *verdict.Finding) {
 	key := keyOfFix(finding)
-	if finding.Fix == nil || finding.Fix.Refused != "" || f.refused[key] != "" {
+	if f.refused[key] != "" {
 		return
 	}
 	if object := finding.Fix.Creates; object != nil {
-		var text strings.Builder
-		for _, edit := range finding.Fix.Edits {
-			text.WriteString(edit.Text)
-		}
-		if gap != nil && enforces(object.Kind, text.String()) {
-			f.refused[key] = mayBlock(gap)
-			return
-		}
 		inEnvironment, inFile := createdObject{*object, environment}, createdObject{*object, finding.Fix.File}
 		if f.created[inEnvironment] || f.created[inFile] {
 			return // already created for another workload; the next pass checks this one against it

@@ -85,7 +85,7 @@ func (i *impact) trace(ctx context.Context, contents map[string][]byte, visit fu
 	if !i.renders {
 		return i.traceIn(ctx, "", inputs, contents, visit)
 	}
-	environments, err := i.app.Environments(ctx, inputs, contents)
+	environments, err := i.app.AllEnvironments(ctx, inputs, contents)
 	for _, environment := range environments {
 		err = cmp.Or(err, i.traceIn(ctx, environment.Name, environment.Inputs(), contents, visit))
 	}

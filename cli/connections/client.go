@@ -33,9 +33,15 @@ func (q *options) answerFor(ctx context.Context, environments []*environment, as
 		own, failed := q.trace(ctx, e.Network, asked)
 		err = cmp.Or(err, failed) // a client need not be in every environment
 		warned := map[*pipeline.Member]bool{nil: true}
+		first := len(all)
 		for _, one := range own {
-			q.settle(e, one.Connection)
-			if found, all = append(found, one), append(all, one.Connection); warned[one.member] {
+			found, all = append(found, one), append(all, one.Connection)
+		}
+		if q.settle(e, all[first:]...); len(asked.addresses) == 0 { // ConnectAll compares the definitions for an address
+			doubtDefinitions(ctx, e.Network, all[first:])
+		}
+		for _, one := range own {
+			if warned[one.member] {
 				continue
 			}
 			warned[one.member] = true

@@ -123,6 +123,7 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 			return err
 		}
 		q.settle(e, own...)
+		doubtDefinitions(ctx, e.Network, own)
 		all = append(all, own...)
 	}
 	if len(all) == 0 && !outcome.Unusable {

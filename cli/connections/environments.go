@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
@@ -33,7 +34,7 @@ func (q *options) environments(ctx context.Context) (all []*environment, problem
 		network, err := live.Network(ctx, settings)
 		return []*environment{{Network: network}}, nil, err
 	}
-	found, err := q.Environments(ctx, q.Inputs(q.files), nil)
+	found, err := q.Environments(ctx, q.Inputs(q.files))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -92,6 +93,39 @@ func (q *options) settle(e *environment, all ...*pipeline.Connection) {
 		})
 		if item != nil {
 			c.Answer, c.Fix, c.Because = mesh.Unknown, "", item.String()
+		}
+	}
+}
+
+// doubtDefinitions makes the connections of a client unknown if it is defined twice, and only one definition fails.
+func doubtDefinitions(ctx context.Context, network *pipeline.Network, all []*pipeline.Connection) {
+	definitions := map[verdict.Object][]*pipeline.Member{}
+	for _, member := range network.Members {
+		if member.In.Document != nil {
+			definitions[member.Object] = append(definitions[member.Object], member)
+		}
+	}
+	doubts := map[verdict.Object]string{}
+	for object, members := range definitions {
+		if len(members) == 1 {
+			continue
+		}
+		fails := map[*document.Document]bool{} // an operator's resource has several members
+		for _, member := range members {
+			own, _ := network.Connections(ctx, member) // tracing them for the answer has reported it
+			fails[member.In.Document] = fails[member.In.Document] || slices.ContainsFunc(own, func(c *pipeline.Connection) bool { return c.Answer == mesh.No && !isOther(c) })
+		}
+		places := map[bool]string{}
+		for doc, failed := range fails {
+			places[failed] = max(places[failed], doc.Position(doc.Root).String())
+		}
+		if len(places) > 1 {
+			doubts[object] = fmt.Sprintf("%s is defined twice, and can connect as in %s but not as in %s; skip one with --exclude", object, places[false], places[true])
+		}
+	}
+	for _, c := range all {
+		if doubt := doubts[c.From.Object]; doubt != "" {
+			c.Answer, c.Fix, c.Because = mesh.Unknown, "", doubt
 		}
 	}
 }

@@ -27,6 +27,8 @@ type applyOptions struct {
 	timeout    kube.Timeout
 	allowEmpty bool
 	output     string
+	// files are the arguments of acl apply.
+	files []string
 }
 
 func aclApply(a *app.App) *cobra.Command {
@@ -36,7 +38,10 @@ func aclApply(a *app.App) *cobra.Command {
 		Short: "Apply ACLs to a Kafka cluster",
 		Long: `Print the change in effective permissions, and add the ACLs of the files to a
 Kafka cluster. The files hold Roles, or anything else that "sluice acl diff"
-reads. If any of it is unreadable or ambiguous, nothing is changed.
+reads. While any of it is unread or ambiguous, nothing is changed: repair it,
+supply it, or skip it with --exclude. With --prune, skipping revokes its ACLs.
+If Flux or Argo CD deploys the directory, ACLs outside their paths count only
+if you name their files too.
 
 With --owner, each new ACL gets a receipt in Kafka, and --prune removes that
 owner's ACLs that the files no longer have. Running the command again changes
@@ -106,16 +111,9 @@ func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
 			return fmt.Errorf("--owner: %w", err)
 		}
 	}
-	wanted, err := o.read(ctx, names, false)
-	switch {
-	case err != nil:
+	wanted, err := o.wanted(ctx, names)
+	if err != nil {
 		return err
-	case len(wanted.Uncertain) > 0:
-		return fmt.Errorf("nothing was changed, because it is unclear whether to apply some ACLs: %w", wanted.Uncertain[0].Why)
-	case len(wanted.Doubts) > 0:
-		return errors.New("nothing was changed, because the files may not declare what you expect; resolve the warnings above")
-	case len(wanted.Bindings) == 0 && !o.allowEmpty:
-		return errors.New("nothing was changed, because the files have no ACLs; if that is intended, pass --allow-empty")
 	}
 	o.warnOfREST(wanted)
 	return o.apply(ctx, wanted)
@@ -140,6 +138,9 @@ func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 	})
 	o.sync.ZooKeeper, o.sync.Harm = s.UsesZooKeeper(), o.harm(ctx, s, wanted.Inventory)
 	plan := aclsync.Prepare(current, wanted.Bindings, o.consenting(), mayBeOpen)
+	if err := o.checkRemovals(ctx, plan); err != nil {
+		return err
+	}
 	// An unknown setting is shown as true, where a change has the most side effects.
 	config := access.Config{SuperUsers: s.config.SuperUsers, AllowIfNone: open || !known}
 	after, support := plan.After(), inventory.PartitionSupport{On: true}

@@ -28,6 +28,7 @@ func (r *diffOptions) diff(ctx context.Context, arguments []string, asJSON bool)
 	case !live && arguments[0] == app.StandardInput && arguments[1] == app.StandardInput:
 		return errors.New("standard input can be read only once; save one of the two sets to a file")
 	}
+	r.Writes = true // it is the gate before they are applied
 	client, err := r.counters()
 	if err != nil {
 		return err
@@ -198,9 +199,6 @@ func (r *aclOptions) incomparable(before, after *inventory.Set) (reasons []error
 	reasons = append(reasons, settings...)
 	if before.Cluster != after.Cluster && before.Cluster != "" && after.Cluster != "" {
 		reasons = append(reasons, fmt.Errorf("the ACLs are for different Kafka clusters, %s and %s%s", before.Cluster, after.Cluster, skip))
-	}
-	if changed := difference(before.Inventory.Tree.Namespaces, after.Inventory.Tree.Namespaces); len(changed) > 0 {
-		reasons = append(reasons, fmt.Errorf("the kustomizations set different namespaces (%s); render them with -k", inventory.Abbreviate(changed)))
 	}
 	if changed := difference(before.Inventory.Settings, after.Inventory.Settings); len(changed) > 0 {
 		reasons = append(reasons, fmt.Errorf("only one side has %.120q, and no broker is seen to use it%s", changed[0], skip))

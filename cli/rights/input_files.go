@@ -9,29 +9,16 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/input"
-	"github.com/sluice-dev/sluice/internal/files/overlay"
 )
 
 // readFiles adds the ACLs of the listings among the named files to all, and returns the manifests.
 func (r *aclOptions) readFiles(ctx context.Context, names []string, all *inventory.Set) (manifests []*app.Input, problems []error) {
-	files := map[string]*document.File{}
-	all.Inventory.Tree.Files = files
-	r.ForgetUnread()
-	inputs, err := r.Deployment(ctx, names)
-	if err != nil {
-		return nil, []error{err}
-	}
-	for _, item := range r.Unread().All() {
-		if item.Access || item.Workloads && len(item.Files) > 0 {
-			all.Uncertain = append(all.Uncertain, aclsource.Uncertain{ACLs: inventory.AnyACLs(), Why: errors.New(item.String())})
-		}
-	}
-	for _, in := range inputs {
+	read := map[string]bool{}
+	for _, in := range r.deployment.Inputs {
 		file, err := r.Read(ctx, in)
 		if err != nil {
 			problems = append(problems, err)
@@ -42,10 +29,9 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *invento
 			in.Kept, manifests, all.Declared = file, append(manifests, in), true
 			continue
 		}
-		files[filepath.Clean(in.Name)] = file
+		read[filepath.Clean(in.Name)] = true
 		text := string(file.Data)
 		switch isManifest := strings.Contains(text, "apiVersion"); {
-		case overlay.IsKustomization(in.Name), !in.IsManifest() && in.Found: // the tree accounts for these
 		case access.IsList(text), !isManifest && !in.Found:
 			listed, err := access.ReadList(in.Name, text)
 			problems = append(problems, err)
@@ -56,16 +42,42 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *invento
 			manifests = append(manifests, &app.Input{Name: in.Name, Kept: file})
 		default:
 			all.NoteSkipped(in.Name, text)
+			if in.IsListed() || input.MayBeManifest(file.Data) {
+				in.Kept, manifests = file, append(manifests, in)
+			}
 		}
 		all.Declared = true
 	}
 	others, _ := r.FilesBelow(names, mayDefineACLs)
 	for _, name := range others {
-		if files[filepath.Clean(name)] == nil {
+		if !read[filepath.Clean(name)] {
 			problems = append(problems, r.readBeside(ctx, name, all))
 		}
 	}
 	return manifests, problems
+}
+
+// errUnread ends the errors about the input of a command that may not guess.
+var errUnread = errors.New("some input was not read; repair it, supply it, or skip it with --exclude")
+
+// weighUnread makes the ACLs uncertain if unread input seems to have some. A command whose result is applied does not
+// go by that guess, and gets an error for all input that is not known to have none.
+func (r *aclOptions) weighUnread(all *inventory.Set, problems []error) []error {
+	unreadable := errors.Join(problems...) != nil
+	var gaps []error
+	for _, item := range r.Unread().All() {
+		switch why := errors.New(item.String()); {
+		case r.Writes && item.MayHideACLs():
+			gaps = append(gaps, why)
+		case item.Access || item.Workloads && len(item.Files) > 0:
+			all.Uncertain = append(all.Uncertain, aclsource.Uncertain{ACLs: inventory.AnyACLs(), Why: why})
+		}
+	}
+	if !r.Writes || len(gaps) == 0 && !unreadable {
+		return problems
+	}
+	r.Unread().Take()
+	return append(slices.Concat(problems, inventory.Limited(gaps)), errUnread)
 }
 
 // mayDefineACLs selects the files other than manifests that are looked at in a directory, also if they

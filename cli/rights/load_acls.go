@@ -24,6 +24,8 @@ type aclOptions struct {
 	inventory.Selection
 	acls    []string
 	brokers brokerFlags
+	// deployment holds the files that were read last.
+	deployment *app.Deployment
 	// partition is the value of --partition.
 	partition partitionNumber
 	// asked reports whether an object is the client that can-i is asked about. It may be nil.
@@ -142,6 +144,11 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 
 // readManifests adds the named files and the context files to all.
 func (r *aclOptions) readManifests(ctx context.Context, names []string, all *inventory.Set) error {
+	r.ForgetUnread()
+	var err error
+	if r.deployment, err = r.RenderedDeployment(ctx, names); err != nil {
+		return err
+	}
 	manifests, problems := r.readFiles(ctx, names, all)
 	if len(manifests)+len(r.ContextFiles) > 0 {
 		unread, err := aclinput.Read(ctx, all.Inventory, r.App, manifests)
@@ -153,8 +160,11 @@ func (r *aclOptions) readManifests(ctx context.Context, names []string, all *inv
 		settings, err := r.Settings()
 		all.Inventory.Roles.KafkaNamespaces, problems = settings.Roles.Namespaces, append(problems, err)
 	}
-	if err := all.Inventory.Tree.Check(); err != nil {
-		return err // the other problems may be those of patches, which are not whole objects
+	if err := r.deployment.Ambiguity(all.Inventory.DecidingFiles()); err != nil {
+		return errors.Join(append(problems, err)...)
+	}
+	if problems = r.weighUnread(all, problems); slices.Contains(problems, errUnread) {
+		return errors.Join(problems...) // what else is wrong may follow from that
 	}
 	if r.inspect != nil {
 		r.inspect(all.Inventory, "")

@@ -55,9 +55,9 @@ func (p *principalOptions) load(ctx context.Context, inv *inventory.Inventory, a
 	files, wanted := p.split(arguments)
 	preferred := ""
 	if len(files) > 0 || len(wanted) > 0 && len(p.ContextFiles) > 0 {
-		var inputs []*app.Input
-		if inputs, err = p.Deployment(ctx, files); err == nil {
-			problems, err = aclinput.Read(ctx, inv, p.App, inputs)
+		var deployment *app.Deployment
+		if deployment, err = p.Deployment(ctx, files); err == nil {
+			problems, err = aclinput.Read(ctx, inv, p.App, deployment.Inputs)
 		}
 	} else {
 		preferred, err = p.connection.Cluster.Namespace(), p.loadRunning(ctx, inv, wanted)

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -38,9 +39,10 @@ type Inventory struct {
 	// Both are nil until objects are read.
 	Services surroundings.Surroundings
 	Resolve  func(from topology.Origin, host string) topology.Resolution
-	// Tree holds the input files, and configMaps the ConfigMaps in them.
-	Tree       aclsource.Tree
+	// configMaps holds the ConfigMaps in the input files. deciding names the files with a broker, an authorizer
+	// setting or the client that is asked about.
 	configMaps []Origin
+	deciding   []string
 	// Asked reports whether an object is the client that the question is about. It may be nil.
 	Asked func(verdict.Object) bool
 	// Settings lists the authorizer settings in objects and files that are not known to be brokers.
@@ -95,8 +97,8 @@ func (inv *Inventory) UseServices(ctx context.Context, state surroundings.Surrou
 	}
 }
 
-// Note records what a kustomization or a comparison needs to know about an object in a file.
-func (inv *Inventory) Note(from Origin, isSource, isBroker bool) {
+// Note records what a comparison needs to know about an object in a file.
+func (inv *Inventory) Note(from Origin, isBroker bool) {
 	before := len(inv.Settings)
 	if !isBroker {
 		inv.Settings = append(inv.Settings, aclsource.Settings(from.Root)...)
@@ -104,12 +106,38 @@ func (inv *Inventory) Note(from Origin, isSource, isBroker bool) {
 	if from.Is(surroundings.ConfigMapKind) {
 		inv.configMaps = append(inv.configMaps, from)
 	}
-	if from.Document.File.IsGenerated() {
-		return
+	if isBroker || len(inv.Settings) > before || inv.Asked != nil && inv.Asked(from.Name) {
+		inv.deciding = append(inv.deciding, from.Document.File.Name)
 	}
-	isAsked := inv.Asked != nil && inv.Asked(from.Name)
-	inv.Tree.Add(from.Document.File.Name, from.Name, from.Root, isSource || isBroker || isAsked || len(inv.Settings) > before)
 }
+
+// DefiningFiles returns the names of the input files that define ACLs.
+func (inv *Inventory) DefiningFiles() (names []string) {
+	for _, grant := range inv.Grants {
+		if grant.Own && grant.Document != nil {
+			names = append(names, grant.Document.File.Name)
+		}
+	}
+	roles := map[[2]string]bool{}
+	add := func(object *kafkaroles.Object) {
+		if !object.Context && object.Document != nil {
+			names = append(names, object.Document.File.Name)
+		}
+	}
+	for _, role := range inv.Roles.Roles {
+		roles[[2]string{role.Kind, role.Name}] = true
+		add(&role.Object)
+	}
+	for _, binding := range inv.Roles.Bindings {
+		if roles[[2]string{binding.RoleKind, binding.Role}] {
+			add(&binding.Object)
+		}
+	}
+	return slices.Compact(names)
+}
+
+// DecidingFiles returns those, and the other files that an answer about ACLs depends on.
+func (inv *Inventory) DecidingFiles() []string { return append(inv.DefiningFiles(), inv.deciding...) }
 
 // noteSettings records the authorizer settings in a file that is not a manifest.
 func (inv *Inventory) noteSettings(text string) {

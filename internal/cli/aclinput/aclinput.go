@@ -117,7 +117,7 @@ func AddObject(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeli
 	inv.Listeners = append(inv.Listeners, listeners...)
 	inv.StandaloneOperator = inv.StandaloneOperator || len(workload.Commands(object.Root, "user_operator_run.sh")) > 0
 	if own && object.Document != nil {
-		inv.Note(from, found != nil, authorization != nil)
+		inv.Note(from, authorization != nil)
 	}
 	return err
 }

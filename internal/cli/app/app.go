@@ -54,7 +54,9 @@ type App struct {
 	// AssumeAmbient holds the values of --assume-ambient.
 	AssumeAmbient []string
 	// Judges enables checking the connections between workloads as well.
-	Judges  bool
+	Judges bool
+	// Writes is true for a command whose result is applied, so that no guess may stand in for input.
+	Writes  bool
 	Colours string
 }
 

@@ -91,10 +91,12 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(obj
 		if err != nil {
 			in.Failed = err
 			problems = append(problems, err)
+			r.noteUnreadable(in)
 			continue
 		}
 		if failed := r.eachObjectIn(ctx, in, file, true, visit); len(failed) > 0 && !r.Excuses(in, file) {
 			problems = append(problems, failed...)
+			r.noteUnreadable(in)
 		}
 		if r.app.Judges {
 			in.Kept, in.known = file, nil // the visited objects hold on to it anyway

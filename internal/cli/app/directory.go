@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -18,6 +19,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/repository/discovery"
 )
 
 // ManifestExtensions lists the file extensions that are read from a directory.
@@ -28,13 +30,17 @@ var ManifestExtensions = []string{"yaml", "yml", "json"}
 // is read.
 func (a *App) Inputs(arguments []string) []*Input {
 	var all []*Input
-	seen := map[inputKey]bool{}
+	seen := map[inputKey]*Input{}
 	var skipped []string
+	count := 0
 	add := func(in *Input) {
-		if key := (inputKey{filepath.Clean(in.Name), in.rendered}); !seen[key] {
-			seen[key] = true
-			all = append(all, in)
+		switch key := (inputKey{filepath.Clean(in.Name), in.rendered}); {
+		case seen[key] == nil:
+			seen[key], all = in, append(all, in)
+		case seen[key].Found && (!in.Found || IsWithin(in.directory, seen[key].directory)):
+			*seen[key] = *in // the argument that is closest to a file decides how it is read
 		}
+		count++
 	}
 	for _, argument := range arguments {
 		info, err := os.Stat(argument)
@@ -42,7 +48,7 @@ func (a *App) Inputs(arguments []string) []*Input {
 			add(&Input{Name: argument, rendered: slices.Contains(a.kustomized, argument)})
 			continue
 		}
-		before := len(all)
+		before := count
 		if !slices.Contains(a.directories, argument) {
 			a.directories = append(a.directories, argument)
 		}
@@ -51,7 +57,7 @@ func (a *App) Inputs(arguments []string) []*Input {
 				skipped = append(skipped, path)
 			}
 		})
-		if len(all) == before {
+		if count == before {
 			add(&Input{Name: argument, Failed: a.emptyDirectoryError(argument)})
 		}
 	}
@@ -67,7 +73,7 @@ var hiddenManifests = []string{".k8s", ".kubernetes", ".helm", ".deploy", ".mani
 
 // mayHoldManifests selects the skipped entries of a directory that are listed.
 func mayHoldManifests(path string, entry fs.DirEntry) bool {
-	return entry.IsDir() || PacksManifests(entry.Name()) || linksToDirectory(path, entry)
+	return entry.IsDir() || unread.ToolOf(path) != "" || PacksManifests(entry.Name()) || linksToDirectory(path, entry)
 }
 
 // PacksManifests reports whether a file name is that of an archive or a compressed manifest.
@@ -76,11 +82,17 @@ func PacksManifests(name string) bool {
 	return packed && (inner == "" || isManifest(inner))
 }
 
-// noteSkipped lists archives, compressed manifests, hidden directories and links to directories.
+// noteSkipped lists archives, compressed manifests, hidden directories, links to directories and the files of other tools.
 // The package of a chart's dependency is read with that chart.
 func (a *App) noteSkipped(paths []string) {
 	for _, path := range paths {
 		if _, err := os.Stat(filepath.Join(path, "..", "..", "Chart.yaml")); err == nil && filepath.Base(filepath.Dir(path)) == "charts" {
+			continue
+		}
+		if unread.ToolOf(path) != "" {
+			if item, ok := unread.OfProgram(path, readQuietly(path).Data); ok {
+				a.Unread().Add("", item)
+			}
 			continue
 		}
 		item := unread.Item{File: path, Message: "an archive or compressed file in a directory is not read", Remedy: "unpack or name it, or skip it with --exclude", Skipped: true}
@@ -89,7 +101,7 @@ func (a *App) noteSkipped(paths []string) {
 		} else if !packed {
 			item.Message, item.Remedy, item.Scope = "a link to a directory is not followed", "name it too, or skip it with --exclude", unread.Anything("")
 			if target, err := filepath.EvalSymlinks(path); err != nil || slices.ContainsFunc(a.directories, func(top string) bool { return IsWithin(target, top) }) {
-				item.Scope = unread.Scope{} // its files are read under their own names
+				item.Scope = unread.Scope{Certain: true} // its files are read under their own names
 			}
 		} else if inner != "" {
 			item.Scope = unread.OfText(readQuietly(path).Data, a.Namespace)
@@ -164,9 +176,25 @@ func linksToDirectory(path string, entry fs.DirEntry) bool {
 }
 
 // IsForeign reports whether an unparsable file can be skipped because it is not a manifest, such as
-// a playbook or editor settings: it was found in a directory and does not contain "apiVersion".
+// a playbook or editor settings: it was found in a directory, nothing deploys it, and it does not contain "apiVersion".
+// Malformed YAML is an error all the same, unless it is a template.
 func (in *Input) IsForeign(file *document.File) bool {
-	return in.Found && !bytes.Contains(file.Data, []byte("apiVersion"))
+	return in.Found && !in.IsListed() && !bytes.Contains(file.Data, []byte("apiVersion")) &&
+		(input.IsYAML(file.Data) || !overlay.IsKustomization(in.Name) && (isTemplate(file) || filepath.Ext(in.Name) == ".json" && !conflictMarker.Match(file.Data)))
+}
+
+// IsListed reports whether a kustomization, Flux or Argo CD deploys the file.
+func (in *Input) IsListed() bool {
+	return in.part != nil && (in.part.Kind == discovery.Kustomization || in.part.Kind == discovery.Manifests && in.part.DeclaredBy != "")
+}
+
+var (
+	templateAction = regexp.MustCompile(`(?s)\{\{.*\}\}|\{%.*%\}`)
+	conflictMarker = regexp.MustCompile(`(?m)^(<<<<<<<|>>>>>>>)`)
+)
+
+func isTemplate(file *document.File) bool {
+	return templateAction.Match(file.Data) && !conflictMarker.Match(file.Data)
 }
 
 // Chart returns the Helm chart directory if the input is a chart template found in a directory, or
@@ -205,6 +233,11 @@ func (p *patterns) match(top, path string) bool {
 	below := strings.TrimPrefix(path, filepath.Clean(top)+string(filepath.Separator))
 	names := []string{filepath.Base(path), filepath.ToSlash(path), filepath.ToSlash(below)}
 	return slices.ContainsFunc(*p, func(one *glob.Pattern) bool { return slices.ContainsFunc(names, one.Match) })
+}
+
+// matchWhole reports whether a pattern matches all of a name.
+func (p *patterns) matchWhole(name string) bool {
+	return slices.ContainsFunc(*p, func(one *glob.Pattern) bool { return one.Match(name) })
 }
 
 // isExcluded reports whether --exclude covers a file in a directory argument, or a directory that it is in.

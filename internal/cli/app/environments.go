@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -13,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/repository/discovery"
 )
@@ -43,25 +43,43 @@ func (a *App) EnvironmentFlags(command *cobra.Command) {
 // Environment is a set of inputs that can be in one cluster together.
 type Environment struct {
 	*discovery.Environment
+	// Others are the other environments of the input, also those that --env does not select.
+	Others []*Environment
 	// given holds the inputs that the arguments name or contain.
 	given map[inputKey]*Input
 	// only is true if nothing else reads them, so that they need not be copied.
 	only bool
 }
 
-// Environments renders what the inputs deploy, and returns the environments that --env selects. contents
-// replaces the content of files.
-func (a *App) Environments(ctx context.Context, inputs []*Input, contents map[string][]byte) ([]*Environment, error) {
+// AllEnvironments renders what the inputs deploy, whatever --env selects. contents replaces the content of files.
+func (a *App) AllEnvironments(ctx context.Context, inputs []*Input, contents map[string][]byte) (all []*Environment, err error) {
 	found, given := a.discover(ctx, inputs, contents)
-	if ctx.Err() != nil {
-		return nil, ctx.Err()
-	}
-	var all []*Environment
-	var names []string
 	for _, one := range found {
-		names = append(names, one.Name)
-		if wanted := discovery.Canonical(a.environment); wanted == "" || one.Name == wanted || one.Name == a.environment || strings.HasPrefix(one.Name, wanted+"/") {
-			all = append(all, &Environment{Environment: one, given: given})
+		all = append(all, &Environment{Environment: one, given: given, only: len(found) == 1})
+	}
+	for _, one := range all {
+		one.Others = slices.DeleteFunc(slices.Clone(all), func(other *Environment) bool { return other == one })
+	}
+	return all, ctx.Err()
+}
+
+// Environments renders what the inputs deploy, and returns the environments that --env selects.
+func (a *App) Environments(ctx context.Context, inputs []*Input) ([]*Environment, error) {
+	found, err := a.AllEnvironments(ctx, inputs, nil)
+	if err != nil || a.environment == "" {
+		return found, err
+	}
+	wanted, names := discovery.Canonical(a.environment), namesOf(found)
+	var all []*Environment
+	for _, selects := range []func(e *Environment) bool{
+		func(e *Environment) bool { return e.Name == a.environment },
+		func(e *Environment) bool { return e.Name == wanted || strings.HasPrefix(e.Name, wanted+"/") },
+		func(e *Environment) bool {
+			return slices.Contains(e.Aliases, wanted) || slices.Contains(e.Aliases, a.environment)
+		},
+	} {
+		if len(all) == 0 {
+			all = slices.DeleteFunc(slices.Clone(found), func(e *Environment) bool { return !selects(e) })
 		}
 	}
 	if len(all) == 0 {
@@ -70,8 +88,14 @@ func (a *App) Environments(ctx context.Context, inputs []*Input, contents map[st
 		}
 		return nil, fmt.Errorf("--env %s: the input has only the environments %s", a.environment, strings.Join(names, ", "))
 	}
-	all[0].only = len(all) == 1
 	return all, nil
+}
+
+func namesOf(all []*Environment) (names []string) {
+	for _, e := range all {
+		names = append(names, e.Name)
+	}
+	return names
 }
 
 func (a *App) discover(ctx context.Context, inputs []*Input, contents map[string][]byte) ([]*discovery.Environment, map[inputKey]*Input) {
@@ -79,12 +103,12 @@ func (a *App) discover(ctx context.Context, inputs []*Input, contents map[string
 	defer end()
 	options := discovery.Options{
 		Namespace: a.Namespace, Context: a.ContextFiles, Copies: a.copies, Contents: contents,
-		Excluded: a.isExcluded, StandIn: strimzi.OperatorOfChart, Progress: progress.file,
+		Excluded: a.isExcluded, ExcludedSource: a.excluded.matchWhole, StandIn: strimzi.OperatorOfChart, Progress: progress.file,
 	}
 	given := map[inputKey]*Input{}
 	for _, in := range inputs {
 		given[inputKey{in.Name, in.rendered}] = in
-		source := discovery.Source{Name: in.Name, Directory: in.directory, Kustomized: in.rendered}
+		source := discovery.Source{Name: in.Name, Directory: in.directory, Link: !in.regular, Kustomized: in.rendered}
 		if source.Unseekable = in.Failed != nil || in.ReadsOnce(); source.Unseekable && in.Failed == nil {
 			if in.Kept, in.Failed = a.peek(ctx, in); in.Failed == nil {
 				source.Content = reopen(in.Kept)
@@ -131,6 +155,13 @@ func Deployed(all []*Environment) []*Environment {
 	return slices.DeleteFunc(slices.Clone(all), func(one *Environment) bool { return one.Unlisted || one.Undeclared })
 }
 
+// Uses reports whether a file is one of those that the environment deploys or renders.
+func (e *Environment) Uses(name string) bool {
+	return slices.ContainsFunc(e.Parts, func(p *discovery.Part) bool {
+		return slices.Contains(p.Files, name) || slices.Contains(p.Written, name) || slices.Contains(p.Sources, name)
+	})
+}
+
 // Inputs returns new inputs for what the environment deploys.
 func (e *Environment) Inputs() []*Input { return e.inputs(false) }
 
@@ -145,30 +176,33 @@ func (e *Environment) Written() []*Input {
 
 func (e *Environment) inputs(written bool) (all []*Input) {
 	seen := map[inputKey]bool{}
-	addFiles := func(names []string, kustomized bool) {
+	addFiles := func(p *discovery.Part, names []string, kustomized bool) {
 		for _, name := range names {
 			key := inputKey{name, kustomized}
-			if seen[key] {
+			if seen[key] || e.Broken[name] != nil {
 				continue
 			}
 			seen[key] = true
 			in := *cmp.Or(e.given[key], &Input{Name: name, Found: true, regular: true, outside: true})
-			if in.role, in.overlay = manifestRole, ""; in.Kept != nil && !e.only {
+			if in.role, in.overlay, in.part = manifestRole, "", p; in.Kept != nil && !e.only {
 				in.Kept = reopen(in.Kept)
 			}
 			all = append(all, &in)
 		}
 	}
 	for _, p := range e.Parts {
-		addFiles(p.Files, p.Kustomized)
+		addFiles(p, p.Files, p.Kustomized)
 		if written {
-			addFiles(p.Written, false)
+			addFiles(p, p.Written, false)
 		} else if p.Rendered != nil {
-			all = append(all, &Input{Name: p.Rendered().Name, Found: true, rendered: true, derived: &derived{sources: p.Sources, generate: p.Rendered}})
+			all = append(all, &Input{Name: p.Rendered().Name, Found: true, rendered: true, part: p, derived: &derived{sources: p.Sources, generate: p.Rendered}})
 		}
 		for _, file := range p.StandIns {
 			all = append(all, &Input{Name: file.Name, Found: true, rendered: true, role: contextRole, derived: &derived{generate: func() *document.File { return reopen(file) }}})
 		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(e.Broken)) {
+		all = append(all, &Input{Name: name, Failed: e.Broken[name]})
 	}
 	for _, in := range all {
 		in.environment = e.Environment
@@ -181,6 +215,7 @@ func (a *App) Use(all ...*Environment) {
 	deployed := Deployed(all)
 	a.Unread().SetEnvironments(len(deployed))
 	for _, e := range all {
+		a.Unread().Add(e.Name, e.Unread...)
 		for _, p := range e.Parts {
 			if !slices.Contains(deployed, e) && (len(p.Unread) == 0 || slices.ContainsFunc(deployed, func(one *Environment) bool { return slices.Contains(one.Parts, p) })) {
 				continue
@@ -191,55 +226,6 @@ func (a *App) Use(all ...*Environment) {
 			}
 		}
 	}
-}
-
-// DoubtCharts lists the charts that nothing installs, before a command writes policies or evaluates ACLs. Those
-// depend on the release's name, namespace and values, which are only assumed.
-func (a *App) DoubtCharts(e *Environment) {
-	for _, p := range e.Parts {
-		if p.Kind != discovery.Chart || p.DeclaredBy != "" || p.Rendered == nil {
-			continue
-		}
-		file := p.Rendered()
-		if scope := unread.OfText(file.Data, ""); scope.Workloads || scope.Access {
-			a.Unread().Add(e.Name, unread.Item{
-				File: file.Name, Message: "nothing in the input says how this chart is installed", Remedy: "pass the output of helm template " + p.Name + " instead",
-				Scope: unread.Scope{Workloads: scope.Workloads, Access: scope.Access},
-			})
-		}
-	}
-}
-
-// Deployment expands the arguments of a command that gives one answer. That is for the only environment, or the
-// one of --env. Several environments are read as they are written, which the run's list then says.
-func (a *App) Deployment(ctx context.Context, arguments []string) ([]*Input, error) {
-	inputs := a.Inputs(arguments)
-	all, err := a.Environments(ctx, inputs, nil)
-	if err != nil {
-		return nil, err
-	}
-	if all = Deployed(all); len(all) == 1 {
-		a.Use(all...)
-		a.DoubtCharts(all[0])
-		return all[0].Inputs(), nil
-	}
-	var names []string
-	scope := unread.Scope{Undecided: true}
-	for _, e := range all {
-		names = append(names, e.Name)
-		for _, p := range e.Parts {
-			if slices.ContainsFunc(all, func(other *Environment) bool { return !slices.Contains(other.Parts, p) }) {
-				text := p.Text(readQuietly)
-				scope.Workloads = scope.Workloads || unread.Concerns(text)
-				scope.Access = scope.Access || p.Kind == discovery.Manifests && unread.OfText(text, "").Access
-			}
-		}
-	}
-	a.Unread().Add("", unread.Item{
-		File: arguments[0], Message: "the environments " + strings.Join(names, ", ") + " were read together, and without rendering",
-		Remedy: "select one with --env", Scope: scope,
-	})
-	return inputs, nil
 }
 
 // Overlap returns an error if two kustomizations of -k define the same object. They are alternatives then, and

@@ -57,8 +57,9 @@ type Input struct {
 	role    role
 	// overlay is the kustomization that is not applied if the file is read as it is written.
 	overlay string
-	// environment is set for the inputs of an Environment.
+	// environment and part are set for the inputs of an Environment.
 	environment *discovery.Environment
+	part        *discovery.Part
 }
 
 // inputKey tells a kustomization file from its output.

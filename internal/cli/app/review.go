@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
@@ -34,6 +35,8 @@ type Review struct {
 	contextInputs []*Input
 	// environment is the name under which unread input is listed.
 	environment string
+	// unreadable has an item for each input that could not be read.
+	unreadable []unread.Item
 	// moved lists the namespaces that are reviewed as if they were in ambient mode.
 	moved migration.Ambient
 	// Request is the template for every pipeline request.
@@ -148,7 +151,7 @@ func (r *Review) review(ctx context.Context, in *Input) *ReviewedInput {
 	if r.Splice || r.Objects {
 		defer result.omitForeign()
 	}
-	unread := 0
+	listed := 0
 	for doc, err := range document.ReadObjects(file, nil) {
 		switch {
 		case ctx.Err() != nil:
@@ -162,7 +165,7 @@ func (r *Review) review(ctx context.Context, in *Input) *ReviewedInput {
 			for _, repeated := range doc.Repeated {
 				result.warnings = append(result.warnings, fmt.Errorf("%w; using the last value", repeated))
 			}
-			r.noteUnread(in, doc, &unread)
+			r.noteUnread(in, doc, &listed)
 			r.document(ctx, doc, result)
 		}
 	}

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -9,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/discovery"
@@ -35,8 +35,15 @@ func (a *App) ForgetUnread() {
 	a.unread = nil
 }
 
-// Unread returns the items that concern the reviewed environment. It is complete once the inputs have been read.
-func (r *Review) Unread() []unread.Item { return r.app.Unread().In(r.environment) }
+// Unread returns the items that concern the reviewed environment, and one for each input that is reported as an error.
+// It is complete once EachObject has run.
+func (r *Review) Unread() []unread.Item {
+	return append(r.app.Unread().In(r.environment), r.unreadable...)
+}
+
+func (r *Review) noteUnreadable(in *Input) {
+	r.unreadable = append(r.unreadable, unread.Item{File: in.Name, Message: "this file could not be read", Remedy: "correct it, or skip it with --exclude", Scope: unread.Anything("")})
+}
 
 // Excuses reports whether a file with a syntax error is no manifest, or is a template, which it then lists.
 func (r *Review) Excuses(in *Input, file *document.File) bool {
@@ -46,9 +53,12 @@ func (r *Review) Excuses(in *Input, file *document.File) bool {
 		return false
 	case chart != "":
 		item.File, item.Message, item.Remedy = filepath.Join(chart, "Chart.yaml"), "the templates of this chart were not rendered", "pass the output of helm template "+chart
-	case in.IsForeign(file):
+	case in.IsForeign(file) && (input.IsYAML(file.Data) || unread.ToolOf(in.Name) != ""):
 		return true
-	case !in.Found || !in.isAmongRendered() || !bytes.Contains(file.Data, []byte("{{")) && !bytes.Contains(file.Data, []byte("{%")):
+	case in.IsForeign(file) && !isTemplate(file):
+		item.Message, item.Remedy = "this file is not valid JSON", "correct it, or skip it with --exclude"
+	case in.IsForeign(file):
+	case !in.Found || in.IsListed() || !in.isAmongRendered() || !isTemplate(file):
 		return false
 	}
 	item.Scope = unread.OfText(file.Data, r.app.Namespace)
@@ -102,7 +112,7 @@ func unchecked(in *Input, root *document.Node) (node *document.Node, message, re
 	case kind == "Table" && strings.HasPrefix(version, "meta.k8s.io/"):
 		return root, "the rows of this table were not checked", "pass the output of kubectl get -o yaml instead"
 	case kind != "" && version != "", overlay.IsKustomization(in.Name) && !in.rendered:
-	case !in.Found || root.Get("items") != nil || root.Get("metadata") != nil && root.Get("spec") != nil:
+	case !in.Found || in.IsListed() || root.Get("items") != nil || root.Get("metadata") != nil && (root.Get("spec") != nil || kind+version != ""):
 		missing := "kind"
 		if kind != "" {
 			missing = "apiVersion"

@@ -24,6 +24,8 @@ type Release struct {
 	Fields map[string]any
 	// APIVersions are served in addition to those of Kubernetes itself.
 	APIVersions []string
+	// LookedUp, if set, is called with the kind of each object that a template looks up. None is found.
+	LookedUp func(kind string)
 }
 
 // Manifest is one rendered object.
@@ -55,7 +57,14 @@ func Render(c *chart.Chart, release Release, values map[string]any) ([]Manifest,
 	if fields, ok := data["Release"].(map[string]any); ok {
 		maps.Copy(fields, release.Fields)
 	}
-	files, err := engine.Render(c, data)
+	var renderer engine.Engine
+	if release.LookedUp != nil {
+		renderer.CustomTemplateFuncs = map[string]any{"lookup": func(_, kind, _, _ string) map[string]any {
+			release.LookedUp(kind)
+			return map[string]any{}
+		}}
+	}
+	files, err := renderer.Render(c, data)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"unicode"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/input"
@@ -34,11 +35,21 @@ func At(at document.Position, message, remedy string, scope Scope) Item {
 }
 
 // Text returns the item without its position.
-func (i *Item) Text() string { return i.Message + "; " + i.Remedy }
+func (i *Item) Text() string { return printable(i.Message + "; " + i.Remedy) }
 
 // String returns the item as one line.
 func (i *Item) String() string {
-	return document.Position{File: i.File, Line: i.Line}.String() + ": " + i.Text()
+	return printable(document.Position{File: i.File, Line: i.Line}.String()) + ": " + i.Text()
+}
+
+// printable replaces line breaks and escape codes, since an item quotes names from the input.
+func printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsPrint(r) {
+			return r
+		}
+		return '?'
+	}, text)
 }
 
 // List collects the items of a run. Add is safe for concurrent use.
@@ -73,7 +84,7 @@ func (l *List) Add(environment string, items ...Item) {
 			known, item.Environments = &item, nil
 			l.items[k] = known
 		} else {
-			known.Scope = known.join(item.Scope)
+			known.Scope = known.Join(item.Scope)
 		}
 		if !slices.Contains(known.Environments, environment) {
 			known.Environments = append(known.Environments, environment)
@@ -154,7 +165,7 @@ func Lines(items []Item, limit int) (lines []string) {
 		} else if names != nil {
 			line += " (in " + strings.Join(slices.Sorted(slices.Values(names)), ", ") + ")"
 		}
-		lines = append(lines, line)
+		lines = append(lines, printable(line))
 	}
 	if more := len(items) - limit; more > 0 {
 		lines = append(lines, strconv.Itoa(more)+" more, which sluice environments and sluice check -o json list")

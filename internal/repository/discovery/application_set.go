@@ -3,6 +3,7 @@ package discovery
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,7 +12,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -26,13 +26,21 @@ type parameters = map[string]any
 
 // applicationSet returns the parts of the Applications that an ApplicationSet generates.
 func (d *discovery) applicationSet(ctx context.Context, c *declaration) (parts []*Part) {
-	template := c.At("spec", "template")
+	template, patched := c.At("spec", "template"), !onlySetsSyncPolicy(c.At("spec", "templatePatch").Text())
 	list := func(problem string) {
-		p := d.declared(d.missing(c, ""), c)
-		d.note(p, c.at, fmt.Sprintf("the Applications of %s are not known: %s", c, problem), "pass the output of argocd appset generate", unread.Scope{Undecided: true})
+		namespace := template.At("spec", "destination", "namespace").Text()
+		if strings.Contains(namespace, "{{") {
+			namespace = ""
+		}
+		p := d.declared(d.missing(c, namespace), c)
+		scope := unread.Anything("")
+		if !patched {
+			scope = d.scopeOfTemplate(c, namespace)
+		}
+		d.note(p, c.at, fmt.Sprintf("the Applications of %s are not known: %s", c, problem), "pass the output of argocd appset generate instead", scope)
 		parts = append(parts, p)
 	}
-	if template == nil || c.At("spec", "templatePatch") != nil {
+	if template == nil || patched {
 		list("it has a templatePatch, or no template")
 		return parts
 	}
@@ -46,23 +54,48 @@ func (d *discovery) applicationSet(ctx context.Context, c *declaration) (parts [
 			list(d.shorten(err.Error()))
 		}
 		for _, root := range applications {
-			root = document.View(append(slices.Clone(root.Entries()), document.NewString("Application").WithKey("kind"))...)
-			parts = append(parts, d.application(&declaration{object{root, c.in, c.doc}, c.at})...)
+			root = document.View(append(slices.Clone(root.Entries()), document.NewString("Application").WithKey("kind"), c.Get("apiVersion").As("apiVersion"))...)
+			parts = append(parts, d.application(&declaration{object{root, c.in, c.doc, c.version}, c.at, c})...)
 		}
 	}
+	d.noteFields(c.in, c.object)
 	return parts
+}
+
+// syncPolicyLine matches a line of a templatePatch that can only turn automated syncing on or off.
+var syncPolicyLine = regexp.MustCompile(`^\s*(\{\{-? *(if|else|end)\b[^{}]*\}\}|(spec|syncPolicy|automated): *(\{\})?|(prune|selfHeal|allowEmpty|enabled): *(true|false))?\s*$`)
+
+// onlySetsSyncPolicy recognizes the usual templatePatch, which is harmless whichever way its conditions go.
+func onlySetsSyncPolicy(patch string) bool {
+	return !slices.ContainsFunc(strings.Split(patch, "\n"), func(line string) bool { return !syncPolicyLine.MatchString(line) })
+}
+
+// scopeOfTemplate returns what the Applications of a set may hold, whatever its parameters are.
+func (d *discovery) scopeOfTemplate(c *declaration, namespace string) unread.Scope {
+	spec := c.At("spec", "template", "spec")
+	source := spec.Get("source")
+	switch url, chart := source.Get("repoURL").Text(), source.Get("chart").Text(); {
+	case source == nil || spec.Get("sources") != nil:
+	case chart != "":
+		scope := unread.OfChart(sandbox.BareURL(url+"/"+chart), source.AppendJSON(nil), namespace)
+		scope.Certain = scope.Certain && len(templated(source)) == 0
+		return scope
+	case d.locate(c, url, source.Get("path").Text()) != "":
+		namespace = "" // its manifests may name any
+	}
+	return unread.Anything(namespace)
 }
 
 // generate returns the parameters of the generators that need no cluster.
 func (d *discovery) generate(ctx context.Context, c *declaration, generator *document.Node) (all []parameters, err error) {
 	for _, kind := range generator.Entries() {
 		switch {
-		case kind.Key == "selector", kind.Get("elementsYaml") != nil, len(kind.At("template", "spec", "source").Entries()) > 0:
+		case kind.Key == "selector", kind.Get("elementsYaml") != nil, isSet(kind.Get("template")):
 			return nil, errors.New("a generator has a selector, elementsYaml or a template")
 		case kind.Key == "list":
 			decode(kind.Get("elements"), &all)
 		case kind.Key == "git":
-			all, err = d.generateFromGit(c, kind)
+			all, err = d.generateFromGit(ctx, c, kind)
 		case kind.Key == "matrix" && len(kind.Get("generators").Items()) == 2:
 			all, err = d.generateMatrix(ctx, c, kind.Get("generators").Items())
 		default:
@@ -95,7 +128,7 @@ func (d *discovery) generateMatrix(ctx context.Context, c *declaration, generato
 	return all, err
 }
 
-func (d *discovery) generateFromGit(c *declaration, git *document.Node) (all []parameters, err error) {
+func (d *discovery) generateFromGit(ctx context.Context, c *declaration, git *document.Node) (all []parameters, err error) {
 	url, entries := git.Get("repoURL").Text(), slices.Concat(git.Get("directories").Items(), git.Get("files").Items())
 	wantsFiles := len(git.Get("files").Items()) > 0
 	var root, fixed string
@@ -120,21 +153,29 @@ func (d *discovery) generateFromGit(c *declaration, git *document.Node) (all []p
 			return cmp.Or(err, fs.SkipDir)
 		}
 		below, _ := filepath.Rel(root, name)
-		if below = filepath.ToSlash(below); name == root || entry.IsDir() == wantsFiles || !selected(below, false) || selected(below, true) {
+		if below = filepath.ToSlash(below); name == root || entry.IsDir() == wantsFiles || !selected(below, false) || d.Excluded(d.display(name)) {
+			return nil
+		}
+		if selected(below, true) {
+			if !wantsFiles {
+				d.declarePath(c.in, name)
+			}
 			return nil
 		}
 		found := parameters{}
 		if wantsFiles {
+			if !d.contains(name) {
+				return fmt.Errorf("%s: %w", below, sandbox.ErrOutside)
+			}
 			if err := yaml.Unmarshal(d.file(name).Data, &found); err != nil || found == nil {
+				d.noteSyntax(name)
 				return fmt.Errorf("%s does not hold one set of parameters", below)
 			}
 			below = path.Dir(below)
 		}
 		about := parameters{"path": below, "basename": path.Base(below), "basenameNormalized": sandbox.Normalize(path.Base(below)), "segments": strings.Split(below, "/")}
 		about["filename"], about["filenameNormalized"] = entry.Name(), sandbox.Normalize(entry.Name())
-		var values parameters
-		decode(git.Get("values"), &values)
-		if found["values"] = values; git.Get("pathParamPrefix") == nil {
+		if git.Get("pathParamPrefix") == nil {
 			found["path"] = about
 		} else {
 			found[git.Get("pathParamPrefix").Text()] = parameters{"path": about}
@@ -142,10 +183,20 @@ func (d *discovery) generateFromGit(c *declaration, git *document.Node) (all []p
 		all = append(all, found)
 		return nil
 	})
+	if err != nil || git.Get("values") == nil {
+		return all, err
+	}
+	filled, err := d.fill(ctx, c, git.Get("values"), all)
+	for i, node := range filled {
+		var values parameters
+		decode(node, &values)
+		all[i]["values"] = values
+	}
 	return all, err
 }
 
-var placeholder = regexp.MustCompile(`\{\{\s*([^{}]*?)\s*\}\}`)
+// maxCopied bounds the size of the templates and parameters of one generator.
+const maxCopied = 16 << 20
 
 // fill returns a copy of a template for each set of parameters.
 func (d *discovery) fill(ctx context.Context, c *declaration, template *document.Node, all []parameters) (filled []*document.Node, err error) {
@@ -153,23 +204,17 @@ func (d *discovery) fill(ctx context.Context, c *declaration, template *document
 	for _, node := range templated(template) {
 		texts = append(texts, node.Value)
 	}
-	if c.At("spec", "goTemplate").IsTrue() && len(texts) > 0 {
-		result := d.do(ctx, sandbox.Job{Templates: &sandbox.Templates{Texts: texts, Parameters: all}})
+	size, each := 0, len(template.AppendJSON(nil))
+	for _, one := range all {
+		text, _ := json.Marshal(one)
+		if size += each + len(text); size > maxCopied || !d.spend(8*each) { // a tree is much larger than its text
+			return nil, fmt.Errorf("they are larger than %d MiB", maxCopied>>20)
+		}
+	}
+	if len(texts) > 0 {
+		result := d.do(ctx, sandbox.Job{Templates: &sandbox.Templates{Texts: texts, Parameters: all, Go: c.At("spec", "goTemplate").IsTrue()}})
 		if expanded = result.Expanded; result.Error != "" {
 			return nil, fmt.Errorf("its template: %s", result.Error)
-		}
-	} else {
-		for _, one := range all {
-			flat := map[string]string{}
-			flatten(flat, "", one)
-			for _, text := range texts {
-				expanded = append(expanded, placeholder.ReplaceAllStringFunc(text, func(found string) string {
-					if value, ok := flat[placeholder.FindStringSubmatch(found)[1]]; ok {
-						return value
-					}
-					return found
-				}))
-			}
 		}
 	}
 	for range all {
@@ -191,22 +236,4 @@ func templated(node *document.Node) (all []*document.Node) {
 		all = append(all, templated(child)...)
 	}
 	return all
-}
-
-// flatten names parameters as an ApplicationSet without goTemplate does: path, path.basename and path[0].
-func flatten(into map[string]string, name string, value any) {
-	switch value := value.(type) {
-	case parameters:
-		for key, inner := range value {
-			flatten(into, strings.TrimPrefix(name+"."+key, "."), inner)
-		}
-		if segments, isPath := value["segments"].([]string); isPath {
-			into[name] = strings.Join(segments, "/")
-			for i, segment := range segments {
-				into[name+"["+strconv.Itoa(i)+"]"] = segment
-			}
-		}
-	default:
-		into[name] = fmt.Sprint(value)
-	}
 }

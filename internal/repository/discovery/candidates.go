@@ -82,13 +82,13 @@ func (d *discovery) addManifest(i int) {
 	p := &Part{Name: source.Name, Kind: Manifests, Files: []string{source.Name}, path: path}
 	text := d.file(path).Data
 	p.declares = declaresParts(text)
-	p.inert = !p.declares && !bytes.Contains(text, []byte(fluxGroups))
-	p.unlisted = source.Directory != "" && !p.declares && d.index.At(filepath.Dir(path)) != nil && bytes.Contains(text, []byte("apiVersion"))
-	if bytes.Contains(text, []byte("apiVersion")) { // test data and application config do not make an environment
-		p.label = d.labelOfPath(filepath.Dir(path), p.declares)
-	}
-	if strings.HasPrefix(filepath.Base(path), "helmfile") {
-		d.note(p, document.Position{File: p.Name}, "the releases of this helmfile were not rendered", "pass the output of helmfile template", unread.OfText(text, ""))
+	p.inert = !mayDeclare(text)
+	p.foreign, p.named = !bytes.Contains(text, []byte("apiVersion")), source.Directory == ""
+	p.unlisted = source.Directory != "" && !p.declares && !p.foreign && d.index.At(filepath.Dir(path)) != nil
+	if unread.ToolOf(path) != "" {
+		if item, ok := unread.OfProgram(p.Name, text); ok {
+			p.Unread = append(p.Unread, item)
+		}
 	}
 	d.candidates = append(d.candidates, p)
 }
@@ -130,9 +130,8 @@ func (d *discovery) addKustomizations(all []*overlay.Kustomization) (listed map[
 		included[k] = true
 		p := d.kustomization(&sandbox.Kustomization{File: k.File})
 		p.declares = slices.ContainsFunc(d.index.Manifests(d.index.Tree(k)), func(file string) bool { return declaresParts(d.file(file).Data) })
-		p.label = d.labelOfPath(filepath.Dir(k.File), p.declares)
 		if k.Component {
-			p = &Part{Name: p.Name, Kind: Missing, path: k.File, label: p.label}
+			p = &Part{Name: p.Name, Kind: Missing, path: k.File}
 			d.note(p, document.Position{File: d.display(k.File)}, "no kustomization in the input uses this component", "add one that does", unread.Scope{})
 		}
 		d.candidates = append(d.candidates, p)
@@ -164,7 +163,7 @@ func (d *discovery) kustomization(build *sandbox.Kustomization) *Part {
 	directory := filepath.Dir(build.File)
 	p := &Part{Name: d.display(directory), Kind: Kustomization, path: build.File, Namespace: cmp.Or(build.Edits.Namespace, build.Namespace)}
 	tree := []*overlay.Kustomization{{File: build.File}}
-	if k := d.index.At(directory); k != nil {
+	if k := d.index.At(directory); k != nil && !build.Virtual {
 		tree[0] = new(*k)
 	} else {
 		p.Kind = Manifests
@@ -175,9 +174,17 @@ func (d *discovery) kustomization(build *sandbox.Kustomization) *Part {
 	tree = d.index.Tree(tree[0])
 	manifests := d.index.Manifests(tree)
 	changes := hasEdits(build)
-	for _, k := range tree {
+	for i, k := range tree {
 		p.uses = slices.Concat(p.uses, []string{k.File}, k.Patches, k.Configs, k.Inputs)
-		changes = changes || k.Transforms
+		changes = changes || k.Transforms || (i > 0 || p.Kind == Kustomization) && d.isInvalid(k.File)
+		if !k.Component {
+			p.bases = append(p.bases, k.Resources...)
+		}
+		for _, resource := range k.Resources {
+			if d.Excluded(d.display(resource)) {
+				p.excluded = append(p.excluded, resource)
+			}
+		}
 	}
 	p.uses = append(p.uses, manifests...)
 	for _, file := range manifests {
@@ -187,103 +194,28 @@ func (d *discovery) kustomization(build *sandbox.Kustomization) *Part {
 			p.Written = append(p.Written, name)
 		}
 	}
-	if changes {
-		p.job = &sandbox.Job{Kustomization: build}
-	} else {
-		p.Files, p.Written = p.Written, nil
+	if p.Files, p.Written = p.Written, nil; changes {
+		p.render(build)
 	}
 	return p
+}
+
+// render makes a part one that is built, even if it only lists manifests.
+func (p *Part) render(build *sandbox.Kustomization) {
+	p.job, p.Files, p.Written = &sandbox.Job{Kustomization: build}, nil, append(p.Written, p.Files...)
+}
+
+// isInvalid reports whether kustomize rejects a kustomization file, or it may not be read.
+func (d *discovery) isInvalid(path string) bool {
+	invalid, known := d.invalid[path]
+	if !known {
+		_, err := sandbox.ParseKustomization(d.file(path).Data)
+		invalid, d.invalid[path] = err != nil, err != nil
+	}
+	return invalid
 }
 
 func hasEdits(build *sandbox.Kustomization) bool {
 	e := &build.Edits
-	return build.Namespace+e.Namespace+e.NamePrefix+e.NameSuffix != "" || len(e.Patches)+len(e.Images)+len(e.Replicas)+len(e.Labels)+len(e.CommonAnnotations) > 0
-}
-
-// addCharts adds the charts that no other depends on, once for each values file that names an environment.
-func (d *discovery) addCharts(charts []string) {
-	needed := map[string]bool{}
-	for _, chart := range charts {
-		about, _ := document.ReadText(string(d.file(filepath.Join(chart, chartFile)).Data))
-		needed[chart] = needed[chart] || about.Get("type").Text() == "library" ||
-			filepath.Base(filepath.Dir(chart)) == "charts" && slices.Contains(charts, filepath.Dir(filepath.Dir(chart)))
-		for _, dependency := range about.Get("dependencies").Items() {
-			if path, ok := strings.CutPrefix(dependency.Get("repository").Text(), "file://"); ok && filepath.Join(chart, path) != chart {
-				needed[filepath.Join(chart, path)] = true
-			}
-		}
-	}
-	for _, chart := range slices.DeleteFunc(charts, func(chart string) bool { return needed[chart] }) {
-		variants, others := d.valuesFiles(chart)
-		declares := declaresParts(d.chartText(chart))
-		for _, file := range variants {
-			release := &sandbox.Chart{Path: chart, Namespace: d.Namespace, Values: map[string]any{}}
-			p := d.chart(release)
-			p.label, p.declares = d.labelOfPath(chart, false), declares
-			if file != "" {
-				d.addValuesFile(p, release.Values, file)
-				p.label = cmp.Or(labelOfValues(file[len(chart):]), p.label)
-			}
-			for _, other := range others {
-				d.note(p, document.Position{File: d.display(other)}, "nothing in the input says where this values file is used", "pass the output of helm template with it", unread.Scope{})
-			}
-			d.candidates = append(d.candidates, p)
-		}
-	}
-}
-
-// valuesFiles returns a chart's values files that name an environment or were named as arguments, and the other
-// ones. If there are none of the first, "" stands for the chart's own values.
-func (d *discovery) valuesFiles(chart string) (variants, others []string) {
-	for i, path := range d.all {
-		below, ok := strings.CutPrefix(path, chart+string(filepath.Separator))
-		first, _, _ := strings.Cut(filepath.ToSlash(below), "/")
-		switch {
-		case !ok || slices.Contains([]string{"templates", "charts", "crds", "ci", "examples", "files", "tests", "values.yaml"}, first) || filepath.Ext(path) == ".json":
-		case bytes.Contains(d.file(path).Data, []byte("\napiVersion")), bytes.HasPrefix(d.file(path).Data, []byte("apiVersion")):
-		case labelOfValues(below) != "", d.Sources[i].Directory == "" && strings.Contains(below, "values"):
-			variants = append(variants, path)
-		case strings.Contains(below, "values"):
-			others = append(others, path)
-		}
-	}
-	if len(variants) == 0 {
-		variants = []string{""}
-	}
-	return variants, others
-}
-
-// chart returns the part for a release.
-func (d *discovery) chart(release *sandbox.Chart) *Part {
-	path := filepath.Join(release.Path, chartFile)
-	p := &Part{
-		Name: d.display(release.Path), Kind: Chart, Namespace: release.Namespace, path: path, uses: []string{path},
-		job: &sandbox.Job{Chart: release}, values: []string{d.display(filepath.Join(release.Path, "values.yaml"))},
-	}
-	templates := filepath.Join(release.Path, "templates") + string(filepath.Separator)
-	for _, file := range d.all {
-		if strings.HasPrefix(file, templates) && !bytes.Contains(d.file(file).Data, []byte("{{")) {
-			p.Written = append(p.Written, d.display(file))
-		}
-	}
-	return p
-}
-
-// addValuesFile merges a file into the values of a part's chart.
-func (d *discovery) addValuesFile(p *Part, values map[string]any, path string) {
-	name := d.display(path)
-	p.uses, p.values = append(p.uses, path), append(p.values, name)
-	if err := sandbox.AddValues(values, d.file(path).Data); err != nil {
-		d.note(p, document.Position{File: name}, "the values could not be read: "+d.shorten(err.Error()), "correct the file", d.scopeOfChanges(p))
-	}
-}
-
-// chartText returns the templates and values of a chart, for a guess at what it deploys.
-func (d *discovery) chartText(chart string) (text []byte) {
-	for _, path := range d.all {
-		if strings.HasPrefix(path, chart+string(filepath.Separator)) {
-			text = append(append(text, d.file(path).Data...), '\n')
-		}
-	}
-	return text
+	return build.Namespace+e.Namespace+e.NamePrefix+e.NameSuffix != "" || len(e.Patches)+len(e.Images)+len(e.Replicas)+len(e.Labels)+len(e.CommonAnnotations)+len(build.Labels)+len(build.Annotations) > 0
 }

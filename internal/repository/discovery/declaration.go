@@ -2,37 +2,38 @@ package discovery
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"io/fs"
 	"path"
 	"path/filepath"
-	"regexp"
-	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/sandbox"
 )
 
 const (
-	fluxGroups = "toolkit.fluxcd.io/"
-	argoGroup  = "argoproj.io/"
+	fluxGroup = "toolkit.fluxcd.io"
+	argoGroup = "argoproj.io"
+	// operatorGroup is that of the Flux Operator.
+	operatorGroup = "fluxcd.controlplane.io"
 )
 
 // declaresParts reports whether a text may have a Flux Kustomization, an Application or an ApplicationSet.
 func declaresParts(text []byte) bool {
-	return bytes.Contains(text, []byte("kustomize."+fluxGroups+"v")) || bytes.Contains(text, []byte(argoGroup+"v")) && bytes.Contains(text, []byte("Application"))
+	return bytes.Contains(text, []byte("kustomize."+fluxGroup+"/v")) || bytes.Contains(text, []byte(argoGroup+"/v")) && bytes.Contains(text, []byte("Application"))
 }
 
 // declaration is a Flux or Argo CD object that deploys something.
 type declaration struct {
 	object
 	at document.Position
+	// set is the ApplicationSet that generated it, or nil.
+	set *declaration
 }
 
 func (c *declaration) String() string { return c.kind() + " " + path.Join(c.namespace(), c.name()) }
@@ -42,15 +43,19 @@ type followedKey struct {
 	name string
 }
 
+// mayDeclare reports whether a text may have any declaration.
+func mayDeclare(text []byte) bool {
+	return declaresParts(text) || bytes.Contains(text, []byte("helm."+fluxGroup+"/")) || bytes.Contains(text, []byte(operatorGroup+"/v"))
+}
+
 // follow returns the parts that the objects of a part declare.
 func (d *discovery) follow(ctx context.Context, p *Part) (parts []*Part) {
 	if p.inert {
 		return nil
 	}
-	for _, found := range d.objects(p, func(text []byte) bool { return declaresParts(text) || bytes.Contains(text, []byte("helm."+fluxGroups)) }) {
-		c := &declaration{found, found.doc.Position(found.Node)}
-		group, _, _ := strings.Cut(c.Get("apiVersion").Text(), "/")
-		key := followedKey{p.root, p.label + string(c.AppendJSON(nil))}
+	for _, found := range d.objects(p, mayDeclare) {
+		c := &declaration{object: found, at: found.doc.Position(found.Node)}
+		key := followedKey{p.root, p.destination + string(c.AppendJSON(nil))}
 		if d.followed[key] || c.Get("spec") == nil {
 			continue
 		}
@@ -58,25 +63,34 @@ func (d *discovery) follow(ctx context.Context, p *Part) (parts []*Part) {
 			d.note(p, c.at, fmt.Sprintf("%s was not followed, because the input has more than %d applications", c, maxParts), "check fewer directories at a time", unread.Anything(""))
 			break
 		}
-		switch kind := c.kind() + "." + group + "/"; {
-		case p.asGiven && c.kind() != "HelmRelease": // the paths of a pipe or of -k are not known to be here
-		case kind == "Kustomization.kustomize."+fluxGroups:
-			parts = append(parts, d.fluxKustomization(c))
-		case kind == "HelmRelease.helm."+fluxGroups:
+		switch kind := c.kind() + "." + c.group(); {
+		case kind == "HelmRelease.helm."+fluxGroup:
 			d.releases = append(d.releases, c)
+		case kind == "ResourceSet."+operatorGroup:
+			d.note(p, c.at, "the objects of "+c.String()+" were not generated", "pass the output of flux-operator build resourceset instead", unread.Anything(""))
+		case p.asGiven: // the paths of a pipe or of -k are not known to be here
+			if declaresParts([]byte(c.Get("apiVersion").Text() + c.kind())) {
+				d.note(p, c.at, "what "+c.String()+" deploys was not read", "pass the directory of the repository instead", unread.Scope{})
+			}
+		case kind == "FluxInstance."+operatorGroup:
+			parts = append(parts, d.fluxInstance(c)...)
+		case kind == "Kustomization.kustomize."+fluxGroup:
+			parts = append(parts, d.fluxKustomization(c))
 		case kind == "Application."+argoGroup:
 			parts = append(parts, d.application(c)...)
 		case kind == "ApplicationSet."+argoGroup:
 			parts = append(parts, d.applicationSet(ctx, c)...)
 		}
 	}
+	p.delegates = len(parts) > 0
 	return parts
 }
 
-// declared completes a part that a declaration deploys. hints are names that may tell its environment.
-func (d *discovery) declared(p *Part, c *declaration, hints ...string) *Part {
-	p.root, p.DeclaredBy, p.inline = c.in.root, c.String(), c.at.File
-	p.label = cmp.Or(c.in.label, labelOfValues(p.values[min(1, len(p.values)):]...), d.labelOfPath(filepath.Dir(p.path), false), labelOfNames(append(hints, c.name())...))
+// declared completes a part that a declaration deploys.
+func (d *discovery) declared(p *Part, c *declaration) *Part {
+	p.root, p.by, p.DeclaredBy, p.inline, p.destination = c.in.root, c, c.String(), c.at.File, c.in.destination
+	d.noteFields(p, c.object)
+	d.doubtVariables(p, c.Get("spec").AppendJSON(nil))
 	return p
 }
 
@@ -85,115 +99,38 @@ func (d *discovery) missing(c *declaration, namespace string) *Part {
 	return &Part{Name: c.at.File, Kind: Missing, Namespace: namespace, path: resolved(c.at.File), key: c.at.String()}
 }
 
-// notFound returns the part for a declaration with a path that is in another repository, or does not exist.
-func (d *discovery) notFound(c *declaration, url, below, namespace string) *Part {
-	p := d.missing(c, namespace)
-	if url == "" || d.own[sandbox.BareURL(url)] {
-		scope := unread.OfRemote(below, nil, namespace)
-		if d.contains(cmp.Or(gitRoot(p.path), d.argumentOf(p.path))) {
-			scope = unread.Scope{} // the whole repository was read, so nothing is deployed
-		}
-		d.note(p, c.at, fmt.Sprintf("%s deploys %s, which was not found", c, below), "correct the path, or check the root of the repository", scope)
-		return p
-	}
-	name := path.Join(sandbox.BareURL(url), below)
-	d.note(p, c.at, fmt.Sprintf("%s deploys %s, which was not read", c, name), "pass --local-copy "+sandbox.BareURL(url)+"=PATH", unread.OfRemote(name, nil, namespace))
-	return p
-}
-
-var remoteURL = regexp.MustCompile(`(?m)^\s*url\s*=\s*(\S+)`)
-
-// locate returns the directory that stands for a path in a repository, or "". A checkout need not know the
-// URL that it is deployed from, so a repository counts as this one if it has the name of a remote or of the
-// directory, or if there are no remotes and the path exists here.
-func (d *discovery) locate(c *declaration, url, below string) string {
-	if local := sandbox.CopyOf(d.job.Copies, url); local != "" {
-		if path := filepath.Join(local, below); d.contains(path) {
-			return path
-		}
-		return ""
-	}
-	from, name := filepath.Dir(resolved(c.at.File)), path.Base(sandbox.BareURL(url))
-	top := gitRoot(from)
-	remotes := remoteURL.FindAllSubmatch(d.file(filepath.Join(top, ".git", "config")).Data, -1)
-	isOwn := url == "" || d.own[sandbox.BareURL(url)] || strings.HasSuffix(strings.ToLower(cmp.Or(top, d.argumentOf(from))), strings.ToLower(name)) ||
-		slices.ContainsFunc(remotes, func(remote [][]byte) bool {
-			return strings.EqualFold(path.Base(sandbox.BareURL(string(remote[1]))), name)
-		})
-	isRoot := path.Clean("/"+below) == "/"
-	if d.own[sandbox.BareURL(url)] = isOwn; !isOwn && (isRoot || len(remotes) > 0 && path.Dir(strings.Trim(path.Clean(below), "/")) == ".") {
-		return ""
-	}
-	if isRoot {
-		return cmp.Or(top, d.argumentOf(from))
-	}
-	// Without Git, the root is the outermost directory in which the path exists.
-	found := ""
-	for root := cmp.Or(top, from); d.contains(root); root = filepath.Dir(root) {
-		if path := filepath.Join(root, below); d.contains(path) {
-			found, d.own[sandbox.BareURL(url)] = resolved(path), true
-		}
-		if root == top || root == filepath.Dir(root) {
-			break
-		}
-	}
-	return found
-}
-
 // build returns the build of a directory. Without a kustomization, that has the manifests that wanted selects
-// by their relative path, and with nested, the kustomizations below.
-func (d *discovery) build(directory string, nested bool, wanted func(below string) bool) *sandbox.Kustomization {
-	if file := overlay.In(directory); file != "" {
-		return &sandbox.Kustomization{File: file}
-	}
-	build := &sandbox.Kustomization{File: filepath.Join(directory, "kustomization.yaml")}
+// by their absolute path, and with nested, the kustomizations below. It returns nil if there is nothing to build.
+func (d *discovery) build(directory string, nested bool, wanted func(path string) bool) *sandbox.Kustomization {
+	build := &sandbox.Kustomization{File: filepath.Join(directory, "kustomization.yaml"), Virtual: true}
+	isEmpty := true
 	_ = filepath.WalkDir(directory, func(path string, entry fs.DirEntry, err error) error {
 		below, _ := filepath.Rel(directory, path)
+		isEmpty = isEmpty && (err != nil || entry.IsDir())
 		switch {
-		case err != nil || path == directory:
-		case entry.IsDir() && (strings.HasPrefix(entry.Name(), ".") || d.Excluded(d.display(path))):
+		case err != nil:
+			build.Edits.Resources = append(build.Edits.Resources, below) // the build reports it
+		case path == directory:
+		case entry.IsDir() && (entry.Name() == ".git" || d.Excluded(d.display(path))):
+			isEmpty = false
 			return fs.SkipDir
-		case entry.IsDir() && nested && overlay.In(path) != "":
-			build.Edits.Resources = append(build.Edits.Resources, below)
+		case entry.IsDir() && nested && overlay.In(path) != "" && wanted(overlay.In(path)):
+			isEmpty, build.Edits.Resources = false, append(build.Edits.Resources, below)
 			return fs.SkipDir
-		case slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(path)) && !overlay.IsKustomization(path) && wanted(filepath.ToSlash(below)) &&
-			bytes.Contains(d.file(path).Data, []byte("apiVersion")):
+		case !entry.IsDir() && !overlay.IsKustomization(path) && wanted(path) && !d.Excluded(d.display(path)) && (input.MayBeManifest(d.file(path).Data) || !d.contains(path)):
 			build.Edits.Resources = append(build.Edits.Resources, below)
 		}
-		return nil //nolint:nilerr // the walk of the arguments reports an unreadable directory
+		return nil
 	})
+	if isEmpty {
+		return nil // Git has no empty directories
+	}
 	return build
 }
 
-// lookUp returns an object that a declaration refers to: from its own part, its environment, or all
-// environments. Its Node is nil if there is none.
-func (d *discovery) lookUp(c *declaration, kind, namespace, name string) (found object) {
-	best := 0
-	for _, p := range slices.Concat(d.parts, d.candidates) {
-		rank := 1
-		switch {
-		case p == c.in:
-			rank = 4
-		case p.label != c.in.label && p.label != "", p.job != nil && p.root == nil:
-			continue
-		case p.label == c.in.label:
-			rank = 2
-		}
-		if p.root == c.in.root {
-			rank++
-		}
-		if rank <= best {
-			continue
-		}
-		for _, one := range d.objects(p, func(text []byte) bool {
-			return bytes.Contains(text, []byte(name)) && bytes.Contains(text, []byte(kind))
-		}) {
-			if one.kind() == kind && one.name() == name && (one.namespace() == namespace || one.namespace() == "" || namespace == "") {
-				found, best = one, rank
-			}
-		}
-	}
-	return found
+// declarePath records that a part is built from a directory, so that what it leaves out there is not deployed.
+func (d *discovery) declarePath(p *Part, directory string) {
+	d.declaredPaths[directory] = append(d.declaredPaths[directory], p)
 }
 
 // decode converts a field to a Go value. A field of the wrong type counts as absent, since the API server

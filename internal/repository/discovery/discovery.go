@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/sandbox"
 )
 
@@ -20,6 +21,8 @@ type Source struct {
 	Name string
 	// Directory is the argument that it was found in, or "" if it was named.
 	Directory string
+	// Link is true if it may be a symbolic link.
+	Link bool
 	// Kustomized is true for the kustomization of a -k flag, which the caller renders. Unseekable is true for
 	// a pipe or a file that cannot be read. Both are passed on as they are.
 	Kustomized, Unseekable bool
@@ -32,8 +35,9 @@ type Options struct {
 	Sources []Source
 	// Read returns the content of a file, which is empty if it cannot be read.
 	Read func(name string) *document.File
-	// Excluded reports whether --exclude covers a file.
-	Excluded func(name string) bool
+	// Excluded reports whether --exclude covers a file, and ExcludedSource whether it has the whole name of a source
+	// that is not in the input.
+	Excluded, ExcludedSource func(name string) bool
 	// Namespace is for the charts that nothing places. It may be empty.
 	Namespace string
 	// Context lists other files and directories that may be read.
@@ -64,10 +68,19 @@ type discovery struct {
 	// releases are HelmReleases that wait until the ConfigMaps with their values have been rendered.
 	releases []*declaration
 	followed map[followedKey]bool
-	// users holds the parts that deploy each file or directory.
-	users map[string][]*Part
-	// own holds the URLs that are known to be those of this repository.
-	own map[string]bool
+	// users holds the parts that deploy each file, and declaredPaths those that Flux or Argo CD builds from each directory.
+	users, declaredPaths map[string][]*Part
+	references           references
+	repositories         repositories
+	// unset holds the Flux variables whose value is not known.
+	unset map[string]bool
+	// broken holds the syntax error of each file that could not be used, and unsettled what else no environment can do
+	// without: any of them may have deployed what now looks like an entry point.
+	broken    map[string]error
+	unsettled []unread.Item
+	// invalid caches the results of isInvalid, and texts those of textBelow and the .sourceignore files.
+	invalid map[string]bool
+	texts   map[string][]byte
 	// rendered is the size of all rendered manifests.
 	rendered atomic.Int64
 }
@@ -76,7 +89,9 @@ type discovery struct {
 func Discover(ctx context.Context, options Options) []*Environment {
 	d := &discovery{
 		Options: options, paths: newPaths(&options), pool: sandbox.NewPool(sandbox.DefaultTimeout),
-		results: map[string]*sandbox.Result{}, followed: map[followedKey]bool{}, users: map[string][]*Part{}, own: map[string]bool{},
+		results: map[string]*sandbox.Result{}, followed: map[followedKey]bool{}, users: map[string][]*Part{}, declaredPaths: map[string][]*Part{},
+		references: references{objects: map[referenceKey][]object{}}, repositories: repositories{own: map[string]bool{}, checkouts: map[string]*checkout{}},
+		unset: map[string]bool{}, broken: map[string]error{}, invalid: map[string]bool{}, texts: map[string][]byte{},
 	}
 	defer d.pool.Close()
 	d.index = overlay.NewIndex(d.file)
@@ -88,13 +103,19 @@ func Discover(ctx context.Context, options Options) []*Environment {
 		d.job.Contents[resolved(name)] = content
 	}
 	d.findCandidates()
+	d.references.pending = slices.Clone(d.candidates)
 
 	// Flux and Argo CD say how a directory is deployed, so they go before the guess that it is applied as it is.
 	d.deployDeclaring(ctx)
 	d.deployRest(ctx, func(p *Part) bool { return p.Kind != Chart })
 	d.deployRest(ctx, func(p *Part) bool { return p.Kind == Chart })
-	d.dropRepeated()
-	slices.SortStableFunc(d.parts, func(a, b *Part) int { return cmp.Compare(d.order(a), d.order(b)) })
+	d.doubtRepositories()
+	order := map[*Part]int{}
+	for _, p := range d.parts {
+		d.settleDoubts(p)
+		order[p] = d.order(p)
+	}
+	slices.SortStableFunc(d.parts, func(a, b *Part) int { return cmp.Compare(order[a], order[b]) })
 	return d.environments()
 }
 
@@ -135,10 +156,11 @@ func (d *discovery) deploy(ctx context.Context, parts []*Part) {
 				d.users[path] = append(d.users[path], p)
 			}
 		}
-		d.parts = append(d.parts, parts...)
+		d.parts, d.references.pending = append(d.parts, parts...), append(d.references.pending, parts...)
 		var next []*Part
 		for _, p := range parts {
-			d.substitute(p)
+			d.substitute(ctx, p)
+			d.dropUndeployed(p)
 			next = append(next, d.follow(ctx, p)...)
 		}
 		parts = next
@@ -158,19 +180,15 @@ func (d *discovery) dropDeclared() {
 		dropped[p] = p.root == p && slices.ContainsFunc(d.users[p.path], func(user *Part) bool { return user.root != p && !dropped[user.root] })
 	}
 	d.parts = slices.DeleteFunc(d.parts, func(p *Part) bool {
-		return dropped[p.root] || p.root == p && slices.ContainsFunc(d.users[p.path], func(user *Part) bool { return user != p && user.root == p })
+		p.dropped = dropped[p.root]
+		at := slices.IndexFunc(d.users[p.path], func(user *Part) bool { return p.root == p && user != p && user.root == p })
+		if at >= 0 { // its declarations are not followed again
+			declared := d.users[p.path][at]
+			declared.Unread, declared.doubts, declared.delegates = append(declared.Unread, p.Unread...), append(declared.doubts, p.doubts...), true
+		}
+		return p.dropped || at >= 0
 	})
 	d.releases = slices.DeleteFunc(d.releases, func(release *declaration) bool { return dropped[release.in.root] })
-}
-
-// dropRepeated removes the parts that several entry points declare alike.
-func (d *discovery) dropRepeated() {
-	seen := map[[4]string]bool{}
-	d.parts = slices.DeleteFunc(d.parts, func(p *Part) bool {
-		key := [4]string{p.label, p.path, p.DeclaredBy, p.key}
-		defer func() { seen[key] = true }()
-		return seen[key] && p.DeclaredBy != ""
-	})
 }
 
 // file returns the content of a file by its absolute path, which is empty if it cannot or may not be read.
@@ -179,7 +197,7 @@ func (d *discovery) file(path string) *document.File {
 	if content, ok := d.job.Contents[path]; ok {
 		return document.NewFile(path, content)
 	}
-	if _, isSource := d.sources[path]; isSource || d.contains(path) {
+	if i, isSource := d.sources[path]; isSource && (!d.Sources[i].Link || d.Sources[i].Directory == "") || d.contains(path) {
 		return document.NewFile(path, d.Read(name).Data)
 	}
 	return document.NewFile(path, nil)

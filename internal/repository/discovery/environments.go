@@ -1,92 +1,230 @@
 package discovery
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
 )
 
 // Environment is a set of parts that can be in one cluster together.
 type Environment struct {
-	// Name is empty if there is no other environment, and nothing names this one.
-	Name  string
-	Parts []*Part
+	// Name is empty if there is no other environment, and nothing names this one. Aliases select it too.
+	Name    string
+	Aliases []string
+	Parts   []*Part
 	// Unlisted is true for the environment that adds the manifests which kustomizations, Flux or Argo CD leave
 	// out. They are worth checking, but are not known to be deployed.
 	Unlisted bool
-	// Undeclared is true if a kustomization or chart that nothing installs takes the place of what Flux or
-	// Argo CD deploys.
+	// Undeclared is true if something that nothing installs takes the place of what Flux or Argo CD deploys.
 	Undeclared bool
 	// Overlap says why it is separate from another environment, if that is because of an object in both.
 	Overlap string
+	// Unclear lists the files and directories that it lacks only because of their names, or those of their siblings.
+	Unclear []string
+	// Unread holds the items that belong to no part, and Broken the syntax errors that rendering found, by file.
+	Unread []unread.Item
+	Broken map[string]error
 }
 
-// Renders reports whether an object is a HelmRelease or Application whose chart has been rendered.
+// Renders reports whether an object is a HelmRelease, Application or ApplicationSet whose chart has been rendered.
 func (e *Environment) Renders(root *document.Node) bool {
 	c := declaration{object: object{Node: root}}
-	return (c.kind() == "HelmRelease" || c.kind() == "Application") &&
-		slices.ContainsFunc(e.Parts, func(p *Part) bool { return p.Kind == Chart && p.Rendered != nil && p.DeclaredBy == c.String() })
+	if !slices.Contains([]string{"HelmRelease", "Application", "ApplicationSet"}, c.kind()) {
+		return false
+	}
+	name := c.String()
+	return slices.ContainsFunc(e.Parts, func(p *Part) bool {
+		return p.Kind == Chart && p.Rendered != nil && p.by != nil && (p.DeclaredBy == name || p.by.set != nil && p.by.set.String() == name)
+	})
 }
 
-// maxEnvironments bounds the splitting of environments. Beyond it, an object with two definitions is unknown.
+// maxEnvironments bounds the splitting of environments.
 const maxEnvironments = 256
 
-// markLeftOut finds the Flux Kustomizations and Applications that are switched off, and what they declare:
-// another declaration deploys their directory through a kustomization that does not list them.
-func (d *discovery) markLeftOut() {
-	for _, p := range d.parts {
-		if root := p.root; root.Kind == Manifests && root.declares && root.DeclaredBy == "" && d.argumentOf(root.path) != "" {
-			k := d.index.At(filepath.Dir(root.path))
-			p.unlisted = p.unlisted || k != nil && slices.ContainsFunc(d.users[k.File], func(user *Part) bool { return user.DeclaredBy != "" && user.root != root })
+// environments groups the parts by their clusters and stages, and then separates the overlays of one base.
+func (d *discovery) environments() (all []*Environment) {
+	d.markLeftOut()
+	g := &grouping{discovery: d, stages: map[*Part]stage{}, homes: map[*Part]string{}}
+	g.listed = slices.DeleteFunc(slices.Clone(d.parts), func(p *Part) bool { return p.unlisted })
+	g.findStages()
+	g.markOutside()
+	s := &splitter{grouping: g, defined: map[*Part]definitions{}, pairs: map[[2]*Part]bool{}}
+	s.shareInert()
+	s.separateFiles()
+	grouped := g.addStages(g.clusters())
+	s.left = maxEnvironments - len(grouped)
+	for _, e := range grouped {
+		s.noteUnclear(e)
+		all = append(all, s.splitAll(e)...)
+	}
+	if len(g.listed) < len(d.parts) {
+		first := all[max(0, slices.IndexFunc(all, func(one *Environment) bool { return !one.Undeclared }))]
+		unlisted := slices.DeleteFunc(slices.Clone(d.parts), func(p *Part) bool { return !p.unlisted })
+		all = append(all, &Environment{Name: "unlisted", Parts: slices.Concat(first.Parts, unlisted), Unlisted: true})
+	}
+	broken := map[string]error{}
+	for path, err := range d.broken {
+		broken[d.display(path)] = err
+	}
+	for _, e := range all {
+		e.Parts, e.Unread, e.Broken = withoutRepeated(e.Parts), slices.Concat(e.Unread, d.unsettled), broken
+	}
+	name(all)
+	return all
+}
+
+// withoutRepeated removes the parts that several entry points declare alike.
+func withoutRepeated(parts []*Part) []*Part {
+	seen := map[[3]string]bool{}
+	return slices.DeleteFunc(parts, func(p *Part) bool {
+		key := [3]string{p.path, p.DeclaredBy, p.key}
+		defer func() { seen[key] = true }()
+		return seen[key] && p.DeclaredBy != "" && len(p.Unread) == 0
+	})
+}
+
+// name makes the names distinct, and lets a stage select the only environment that has it in its name.
+func name(all []*Environment) {
+	seen, stages := map[string]int{}, map[string]int{}
+	for _, e := range all {
+		if len(all) > 1 {
+			e.Name = cmp.Or(e.Name, "default")
+		}
+		if seen[e.Name]++; seen[e.Name] > 1 {
+			e.Name += fmt.Sprintf("-%d", seen[e.Name])
+		}
+		stages[stageIn(e.Name)]++
+	}
+	for _, e := range all {
+		if stage := stageIn(e.Name); stage != "" && stages[stage] == 1 {
+			e.Aliases = append(slices.Clip(e.Aliases), stage)
 		}
 	}
 }
 
-// environments groups the parts by their labels, and then separates those that define the same object.
-func (d *discovery) environments() (all []*Environment) {
-	var labels []string
-	var listed, unlisted []*Part
-	s := &splitter{discovery: d, defined: map[*Part]map[string]*document.Node{}, concerns: map[*Part]bool{}}
-	d.markLeftOut()
-	s.markCopies()
-	for _, p := range d.parts {
-		if p.unlisted {
-			unlisted = append(unlisted, p)
+// addStages adds the parts that neither Flux nor Argo CD deploys. One with a stage joins the clusters of that stage,
+// or else makes an environment. The others are in all.
+func (g *grouping) addStages(clusters []*Environment) []*Environment {
+	if len(clusters) == 0 {
+		clusters = []*Environment{{}}
+	}
+	byStage := map[string][]*Part{}
+	for _, p := range g.listed {
+		if !p.isManaged() && !p.owner().delegates {
+			byStage[g.stage(p).name] = append(byStage[g.stage(p).name], p)
+		}
+	}
+	// The stages share a cluster that has none of its own.
+	only := clusters[0]
+	shared := len(clusters) == 1 && stageNamed(only.Name) == "" && !slices.ContainsFunc(only.Parts, func(p *Part) bool { return g.managedStage(p) != "" })
+	for _, e := range clusters {
+		e.Name = cmp.Or(e.Name, agreedName(e.Parts, g.managedStage))
+	}
+	var added []*Environment
+	for _, name := range slices.Sorted(maps.Keys(byStage)) {
+		joined := name == ""
+		for _, e := range clusters {
+			if name != "" && (slices.Contains(strings.Split(e.Name, "/"), name) || slices.ContainsFunc(e.Parts, func(p *Part) bool { return g.managedStage(p) == name })) {
+				e.Parts, joined = append(e.Parts, byStage[name]...), true
+			}
+		}
+		if !joined {
+			base := slices.DeleteFunc(slices.Clone(only.Parts), func(p *Part) bool {
+				return slices.ContainsFunc(slices.Collect(p.lineage), func(one *Part) bool { return g.stage(one).name != "" && (one.by != nil || !one.delegates) })
+			})
+			added = append(added, &Environment{Name: name, Parts: append(base, byStage[name]...), Undeclared: !shared && len(g.homes) > 0 && !g.isAppliedByHand(byStage[name])})
+		}
+	}
+	if shared && len(added) == 1 {
+		added[0].Name, added[0].Aliases = cmp.Or(only.Name, added[0].Name), only.Aliases
+	}
+	if shared && len(added) > 0 {
+		clusters = nil
+	}
+	all := slices.Concat(clusters, added)
+	order := map[*Part]int{}
+	for i, p := range g.listed {
+		order[p] = i
+	}
+	for _, e := range all {
+		e.Parts = append(e.Parts, slices.DeleteFunc(slices.Clone(byStage[""]), func(p *Part) bool { return len(all) > 1 && isForAnother(p, e, all) })...)
+		slices.SortFunc(e.Parts, func(a, b *Part) int { return order[a] - order[b] })
+	}
+	slices.SortStableFunc(all, func(a, b *Environment) int { return strings.Compare(a.Name, b.Name) })
+	return all
+}
+
+// managedStage returns the stage of a part that Flux or Argo CD deploys, or "".
+func (g *grouping) managedStage(p *Part) string {
+	if !p.isManaged() {
+		return ""
+	}
+	return g.stage(p).name
+}
+
+// isAppliedByHand reports whether a part is the sibling of an entry point of Flux or Argo CD, as overlays/dev is if
+// only overlays/prod has an Application.
+func (g *grouping) isAppliedByHand(parts []*Part) bool {
+	return slices.ContainsFunc(parts, func(p *Part) bool {
+		return slices.ContainsFunc(g.starts.entries[g.stage(p).siblings()], func(name string) bool { return stageNamed(name) != "" })
+	})
+}
+
+// fileStage returns the stage that is the name of a manifest in a directory, such as roles/dev.yaml, or "".
+func fileStage(p *Part) string {
+	if p = p.owner(); p.Kind != Manifests || p.by != nil || p.foreign || p.named {
+		return ""
+	}
+	return stages[strings.ToLower(strings.TrimSuffix(filepath.Base(p.path), filepath.Ext(p.path)))]
+}
+
+// isForAnother reports whether a manifest is named after a stage, and the environment after another one.
+func isForAnother(p *Part, e *Environment, all []*Environment) bool {
+	own := fileStage(p)
+	return own != "" && own != stageIn(e.Name) && slices.ContainsFunc(all, func(other *Environment) bool { return stageIn(other.Name) == own })
+}
+
+// noteUnclear finds the parts that an environment lacks on a guess. Those that could change an answer are listed.
+func (s *splitter) noteUnclear(e *Environment) {
+	has, rivals := map[*Part]bool{}, map[string][]*Part{}
+	for _, p := range e.Parts {
+		if own := s.stage(p); own.name != "" {
+			rivals[own.siblings()] = append(rivals[own.siblings()], p)
+		}
+		has[p] = true
+	}
+	members := map[stage][]*Part{}
+	for _, p := range s.listed {
+		if own := s.stage(p); !has[p] && (own.guessed || p.Outside) && own.name != "" && p.destination == "" && !p.owner().delegates && (!p.isManaged() || s.directory(p) == "") {
+			members[own] = append(members[own], p)
+		}
+	}
+	for _, member := range slices.SortedFunc(maps.Keys(members), func(a, b stage) int { return strings.Compare(a.path, b.path) }) {
+		if slices.ContainsFunc(rivals[member.siblings()], func(rival *Part) bool {
+			return !member.guessed || stageNamed(member.name) != "" && stageNamed(s.stage(rival).name) != "" ||
+				slices.ContainsFunc(members[member], func(p *Part) bool { return s.overlap(p, rival) })
+		}) {
 			continue
 		}
-		if listed = append(listed, p); p.label != "" && p.Kind != Missing && !slices.Contains(labels, p.label) {
-			labels = append(labels, p.label)
+		e.Unclear = append(e.Unclear, s.display(member.path))
+		var text []byte
+		for _, p := range members[member] {
+			text = append(text, s.text(p)...)
+		}
+		scope := unread.OfText(text, "")
+		scope.Access, scope.Undecided, scope.Workloads = false, true, bytes.Contains(text, []byte("containers"))
+		if member.guessed && (scope.Policies || scope.Workloads) {
+			e.Unread = append(e.Unread, unread.Item{
+				File: s.display(member.path), Message: "this is taken for the environment " + member.name + ", only because of the names in its directory",
+				Remedy: "if it is deployed with the others, name it as an argument too; if not, move the environments below envs/", Scope: scope,
+			})
 		}
 	}
-	slices.Sort(labels)
-	if len(labels) == 0 {
-		labels = []string{""}
-	}
-	s.left = maxEnvironments - len(labels)
-	// Plain directories are not parsed for this, unless a name suggests that they are alternatives.
-	s.enabled = slices.ContainsFunc(listed, func(p *Part) bool {
-		return p.Kind != Manifests || p.DeclaredBy != "" || labelOfNames(strings.TrimSuffix(p.Name, filepath.Ext(p.Name))) != ""
-	})
-	for _, label := range labels {
-		parts := slices.DeleteFunc(slices.Clone(listed), func(p *Part) bool { return p.label != label && slices.Contains(labels, p.label) && p.label != "" })
-		all = append(all, s.splitAll(&Environment{Name: label, Parts: parts})...)
-	}
-	if len(unlisted) > 0 {
-		first := all[max(0, slices.IndexFunc(all, func(one *Environment) bool { return !one.Undeclared }))]
-		all = append(all, &Environment{Name: "unlisted", Parts: slices.Concat(first.Parts, unlisted), Unlisted: true})
-	}
-	seen := map[string]int{}
-	for _, one := range all {
-		if len(all) > 1 {
-			one.Name = cmp.Or(one.Name, "default")
-		}
-		if seen[one.Name]++; seen[one.Name] > 1 {
-			one.Name += fmt.Sprintf("-%d", seen[one.Name])
-		}
-	}
-	return all
 }

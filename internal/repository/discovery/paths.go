@@ -5,7 +5,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
@@ -124,13 +123,23 @@ func (p *paths) argumentOf(path string) string {
 	return path
 }
 
-// below returns the elements of a path after the directory argument that it is in.
-func (p *paths) below(path string) []string {
+// top returns the directory below which the names in a path count: the innermost directory argument, or for a
+// declared path elsewhere, the repository. It returns "" if there is none.
+func (p *paths) top(path string, declared bool) string {
 	argument := p.argumentOf(path)
-	if argument == "" || argument == path {
-		return nil
+	if argument != "" || !declared {
+		return argument
 	}
-	return strings.Split(strings.TrimPrefix(path[len(argument):], string(filepath.Separator)), string(filepath.Separator))
+	if at := slices.IndexFunc(p.roots, func(root string) bool { return input.IsWithin(path, root) }); at >= 0 {
+		return p.roots[at]
+	}
+	return ""
+}
+
+// isNamed reports whether a file is an argument itself.
+func (d *discovery) isNamed(path string) bool {
+	i, isSource := d.sources[path]
+	return isSource && d.Sources[i].Directory == ""
 }
 
 // order returns the position of a part in the input.
@@ -141,4 +150,9 @@ func (p *paths) order(part *Part) int {
 		}
 	}
 	return slices.Index(p.all, part.path)
+}
+
+func isDirectory(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
 }

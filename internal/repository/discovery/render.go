@@ -15,7 +15,6 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/helm"
-	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/kustomize"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/sandbox"
@@ -55,12 +54,20 @@ func (d *discovery) do(ctx context.Context, job sandbox.Job) *sandbox.Result {
 	}
 	job.Roots, job.Copies, job.Contents = d.job.Roots, d.job.Copies, d.job.Contents
 	result := d.pool.Do(ctx, &job)
-	d.rendered.Add(int64(len(result.Text)))
+	d.rendered.Add(int64(result.Size()))
 	return result
 }
 
+// spend counts bytes that a declaration multiplies in this process, and reports whether they are within the limit.
+func (d *discovery) spend(size int) bool { return d.rendered.Add(int64(size)) <= maxRendered }
+
 func (d *discovery) render(ctx context.Context, p *Part) *sandbox.Result {
 	result := d.do(ctx, *p.job)
+	if result.Error != "" && len(p.excluded) > 0 { // not at once, because a patch may need what is excluded
+		without := *p.job.Kustomization
+		without.Without = p.excluded
+		result = d.do(ctx, sandbox.Job{Kustomization: &without})
+	}
 	for _, step := range p.postRender {
 		if result.Error != "" || len(result.Text) == 0 {
 			break
@@ -82,15 +89,18 @@ func (d *discovery) accept(p *Part, result *sandbox.Result) {
 	for _, omitted := range result.Omitted {
 		d.omit(p, d.positionOf(omitted), omitted, true)
 	}
+	for _, doubt := range result.Doubts {
+		p.doubt(document.Position{File: d.display(p.path)}, doubt, "pass the output of helm get manifest instead")
+	}
 	if result.Error != "" {
 		d.fail(p, result.Error)
 		return
 	}
 	p.text, p.origins = result.Text, result.Origins
-	d.dropExcluded(p)
+	p.drop(func(_ []byte, origin string) bool { return origin != "" && d.Excluded(d.display(origin)) })
 	if p.Kind == Chart && emptyImage.Match(p.text) {
 		d.note(p, document.Position{File: d.display(p.path)}, "the chart renders a container without an image, so it is installed with values that are not in the input",
-			"pass the output of helm template with those", unread.Scope{Undecided: true})
+			"pass the output of helm template with those", unread.Scope{})
 	}
 	name := d.display(p.path)
 	read := sync.OnceValue(func() (all []*document.File) {
@@ -116,52 +126,28 @@ var emptyImage = regexp.MustCompile(`(?m)^[ -]+image: *(null|["']?:?["']?) *\n *
 // separator is between the objects that kustomize or Helm print.
 var separator = []byte("\n---\n")
 
-// dropExcluded removes the objects that come from excluded files.
-func (d *discovery) dropExcluded(p *Part) {
-	excluded := func(origin string) bool { return origin != "" && d.Excluded(d.display(origin)) }
-	objects := bytes.Split(bytes.TrimPrefix(p.text, separator[1:]), separator)
-	if len(objects) != len(p.origins) || !slices.ContainsFunc(p.origins, excluded) {
-		return
-	}
-	var text []byte
-	for i, origin := range p.origins {
-		if !excluded(origin) {
-			text = slices.Concat(text, separator[1:], objects[i], separator[:1])
-		}
-	}
-	p.text, p.origins = text, slices.DeleteFunc(slices.Clone(p.origins), excluded)
+// objectTexts returns the text of each rendered object.
+func (p *Part) objectTexts() [][]byte {
+	return bytes.Split(bytes.TrimPrefix(p.text, separator[1:]), separator)
 }
 
-// fail lists a part that could not be rendered. Its complete manifests are still checked, as they are written.
-func (d *discovery) fail(p *Part, reason string) {
+// drop removes rendered objects by their text and their file, which may be "".
+func (p *Part) drop(unwanted func(text []byte, origin string) bool) {
+	objects, origins := p.objectTexts(), p.origins
+	if len(origins) != len(objects) {
+		origins = make([]string, len(objects))
+	}
 	var text []byte
-	remedy := "correct it, or skip it with --exclude"
-	if p.Kind == Chart {
-		chart := filepath.Dir(p.path)
-		values, _ := json.Marshal(p.job.Chart.Values)
-		text, remedy = append(d.chartText(chart), values...), "pass the output of helm template with the values that it needs, or skip it with --exclude"
-	} else {
-		for _, file := range p.uses {
-			text = append(append(text, d.file(file).Data...), '\n')
+	var kept []string
+	for i, origin := range origins {
+		if !unwanted(objects[i], origin) {
+			text, kept = append(append(append(text, separator[1:]...), objects[i]...), '\n'), append(kept, origin)
 		}
 	}
-	scope := unread.OfText(text, p.Namespace)
-	if strings.Contains(reason, sandbox.ErrOutside.Error()) {
-		scope, remedy = unread.Anything(p.Namespace), "pass that directory too"
+	if len(kept) < len(origins) {
+		p.setText(text)
+		p.origins = kept[:min(len(kept), len(p.origins))]
 	}
-	scope.Files = p.Written
-	p.Files, p.Written = slices.Clone(p.Written), nil
-	for i, file := range d.all { // a patch or template that is named must not pass unchecked
-		if d.Sources[i].Directory == "" && !d.Sources[i].Kustomized && (slices.Contains(p.uses, file) || input.IsWithin(file, filepath.Join(filepath.Dir(p.path), "templates"))) &&
-			bytes.Contains(d.file(file).Data, []byte("apiVersion")) && file != p.path {
-			p.Files = append(p.Files, d.display(file))
-		}
-	}
-	at := document.Position{File: d.display(p.path)}
-	if !exists(p.path) {
-		at.File = p.Name
-	}
-	d.note(p, at, "the "+string(p.Kind)+" could not be rendered: "+d.shorten(reason), remedy, scope)
 }
 
 // shorten makes an error of kustomize or Helm fit a line, with the paths that the user knows. Their cause is
@@ -178,17 +164,6 @@ func (d *discovery) shorten(reason string) string {
 	return string(text)
 }
 
-// scopeOfChanges is the scope of input that may change any object of a part.
-func (d *discovery) scopeOfChanges(p *Part) unread.Scope {
-	text := p.text
-	if text == nil && p.Kind == Chart {
-		text = d.chartText(filepath.Dir(p.path))
-	}
-	scope := unread.OfText(text, p.Namespace)
-	scope.Files = []string{d.display(p.path)}
-	return scope
-}
-
 func (d *discovery) positionOf(omitted sandbox.Omission) document.Position {
 	file := d.file(omitted.File)
 	at := document.Position{}
@@ -202,22 +177,30 @@ func (d *discovery) positionOf(omitted sandbox.Omission) document.Position {
 // omit lists something that needs the network or a plugin. complete is false if some of a chart's values are
 // not known.
 func (d *discovery) omit(p *Part, at document.Position, omitted sandbox.Omission, complete bool) {
-	name, namespace := omitted.Name, cmp.Or(omitted.Namespace, p.Namespace)
-	scope, remedy := unread.OfRemote(name, omitted.Values, namespace), "pass the output of kustomize build --enable-alpha-plugins"
+	name, namespace := sandbox.BareURL(omitted.Name), cmp.Or(omitted.Namespace, p.Namespace)
+	scope, remedy := unread.Anything(namespace), "pass the output of kustomize build --enable-alpha-plugins"
 	switch omitted.Kind {
 	case sandbox.RemoteChart:
-		remedy = "pass --local-copy " + path.Base(name) + "=PATH"
+		scope, remedy = unread.OfChart(name, omitted.Values, namespace), "pass --local-copy "+path.Base(name)+"=PATH"
 		if text := d.StandIn(path.Base(name), namespace, omitted.Values); text != nil && complete {
 			p.StandIns = append(p.StandIns, document.NewGenerated(at.File, text, func(document.Position) document.Position { return at }))
 		}
 	case sandbox.RemoteBase:
-		remedy = "pass --local-copy " + sandbox.BareURL(name) + "=PATH"
+		scope, remedy = unread.OfRemote(name, namespace), "pass --local-copy "+name+"=PATH"
 	case sandbox.Generator:
 		if bytes.Contains(bytes.ToLower(omitted.Values), []byte("sops")) {
-			scope = unread.Scope{} // it decrypts Secrets, and a missing Secret is unknown by itself
+			scope = unread.Scope{} // it usually decrypts Secrets, and a missing Secret is unknown by itself
 		}
 	case sandbox.Transformer:
 		scope.Files = []string{d.display(p.path)}
 	}
-	d.note(p, at, fmt.Sprintf("the %s %s was not read", omitted.Kind, sandbox.BareURL(name)), remedy, scope)
+	if omitted.Kind == sandbox.RemoteChart || omitted.Kind == sandbox.RemoteBase {
+		if d.ExcludedSource(name) {
+			return
+		}
+		if scope.MayHideClients() {
+			remedy += ", or --exclude " + name
+		}
+	}
+	d.note(p, at, fmt.Sprintf("the %s %s was not read", omitted.Kind, name), remedy, scope)
 }

@@ -1,7 +1,6 @@
 package discovery
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"path"
@@ -10,38 +9,18 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 )
 
-// splitter separates the parts that cannot be in one cluster.
+// splitter separates the parts that are alternatives to each other.
 type splitter struct {
-	*discovery
-	enabled  bool
-	defined  map[*Part]map[string]*document.Node
-	concerns map[*Part]bool
+	*grouping
+	defined map[*Part]definitions
+	// pairs caches the results of areAlternatives.
+	pairs map[[2]*Part]bool
 	// left is the number of environments that may still be added.
 	left int
-}
-
-// markCopies finds the plain manifests with an object that Flux or Argo CD deploys from elsewhere, such as saved
-// output of helm template.
-func (s *splitter) markCopies() {
-	declared := map[string]bool{}
-	for _, p := range s.parts {
-		if p.DeclaredBy != "" {
-			for name := range s.definitions(p) {
-				declared[name] = true
-			}
-		}
-	}
-	for _, p := range s.parts {
-		if len(declared) > 0 && p.Kind == Manifests && p.DeclaredBy == "" && p.label == "" {
-			for name := range s.definitions(p) {
-				p.unlisted = p.unlisted || declared[name]
-			}
-		}
-	}
 }
 
 // conflict is an object and the parts that define it, each with the name that tells it from the others.
@@ -57,115 +36,132 @@ func (s *splitter) splitAll(e *Environment) []*Environment {
 	if len(all) == 1 {
 		return all
 	}
-	kept := map[*Part]bool{}
-	for {
-		for _, one := range all {
+	kept, conflicts := map[*Part]bool{}, s.conflicts(e.Parts)
+	keep := func(more []*Environment) {
+		for _, one := range more {
 			for _, p := range one.Parts {
 				kept[p] = true
 			}
 		}
-		lost := slices.IndexFunc(e.Parts, func(p *Part) bool { return !kept[p] })
-		if lost < 0 {
-			return all
-		}
-		conflicts := s.conflicts(e.Parts)
-		own := conflicts[slices.IndexFunc(conflicts, func(c conflict) bool { return slices.Contains(c.parts, e.Parts[lost]) })]
-		chosen := e.choose(conflicts, own, own.choices[slices.Index(own.parts, e.Parts[lost])], e.Parts[lost])
-		if all = append(all, s.split(chosen)...); !slices.ContainsFunc(all, func(one *Environment) bool { return slices.Contains(one.Parts, e.Parts[lost]) }) {
-			all = append(all, chosen)
+	}
+	keep(all)
+	for _, c := range conflicts {
+		for i, p := range c.parts {
+			if !kept[p] {
+				more := s.split(e.choose(conflicts, c, i))
+				keep(more)
+				all = append(all, more...)
+			}
 		}
 	}
+	return all
 }
 
-// split separates parts that define the same object. With shop/eu, shop/us, kafka/eu and kafka/us, that gives
-// the environments eu and us.
+// split separates alternatives. With the overlays shop/eu, shop/us, kafka/eu and kafka/us, that gives the
+// environments eu and us.
 func (s *splitter) split(e *Environment) (all []*Environment) {
 	conflicts := s.conflicts(e.Parts)
 	if len(conflicts) == 0 {
 		return []*Environment{e}
 	}
-	choices := slices.Compact(slices.Sorted(slices.Values(conflicts[0].choices)))
+	first := conflicts[0]
+	choices := slices.Compact(slices.Sorted(slices.Values(first.choices)))
 	if len(choices)-1 > s.left {
+		e.Unread = append(slices.Clip(e.Unread), unread.Item{
+			File: first.parts[0].Name, Message: fmt.Sprintf("its alternatives were read with it, because the input has more than %d environments", maxEnvironments),
+			Remedy: "check fewer directories at a time", Scope: unread.Anything(""),
+		})
 		return []*Environment{e}
 	}
 	s.left -= len(choices) - 1
 	for _, choice := range choices {
-		all = append(all, s.split(e.choose(conflicts, conflicts[0], choice, conflicts[0].parts[slices.Index(conflicts[0].choices, choice)]))...)
+		all = append(all, s.split(e.choose(conflicts, first, slices.Index(first.choices, choice)))...)
 	}
 	return all
 }
 
-// choose returns the environment without the alternatives to a choice. It has the part that the choice is for.
-func (e *Environment) choose(conflicts []conflict, first conflict, choice string, chosen *Part) *Environment {
+// choose returns the environment with one part of a conflict, and without the alternatives to that choice.
+func (e *Environment) choose(conflicts []conflict, first conflict, index int) *Environment {
+	chosen, choice := first.parts[index], first.choices[index]
 	dropped := map[*Part]bool{}
 	for _, c := range conflicts {
 		for i, p := range c.parts {
 			dropped[p] = dropped[p] || c.choices[i] != choice && p != chosen && slices.Contains(c.choices, choice)
 		}
 	}
-	name := path.Join(e.Name, choice)
-	if e.Name != "" && stageOf(choice) == e.Name {
-		name = choice // prod-eu, not prod/prod-eu
+	for i, rival := range first.parts {
+		for _, p := range e.Parts {
+			dropped[p] = dropped[p] || first.choices[i] != choice && p != chosen && goesWith(p, rival, first.choices[i]) && !goesWith(p, chosen, choice)
+		}
 	}
-	overlap := fmt.Sprintf("%s and %s both define %s", first.parts[0].Name, first.parts[1].Name, first.object)
-	undeclared := e.Undeclared || chosen.DeclaredBy == "" && chosen.label == "" && !chosen.asGiven &&
-		slices.ContainsFunc(first.parts, func(p *Part) bool { return dropped[p] && p.DeclaredBy != "" })
-	return &Environment{Name: name, Overlap: overlap, Undeclared: undeclared, Parts: slices.DeleteFunc(slices.Clone(e.Parts), func(p *Part) bool { return dropped[p] })}
+	chosenOne := *e
+	if e.Name == "" || !chosen.isManaged() || slices.ContainsFunc(first.parts, func(p *Part) bool { return dropped[p] && p.isManaged() }) {
+		chosenOne.Name, chosenOne.Aliases = path.Join(e.Name, choice), nil // otherwise it is still the cluster
+	}
+	chosenOne.Overlap = fmt.Sprintf("%s and %s both define %s", first.parts[0].Name, first.parts[1].Name, first.object)
+	chosenOne.Undeclared = e.Undeclared || !chosen.isManaged() && !chosen.asGiven && slices.ContainsFunc(first.parts, func(p *Part) bool { return dropped[p] && p.isManaged() })
+	chosenOne.Parts = slices.DeleteFunc(slices.Clone(e.Parts), func(p *Part) bool {
+		for one := range p.lineage {
+			if dropped[one] {
+				return true
+			}
+		}
+		return false
+	})
+	return &chosenOne
 }
 
-// conflicts returns the objects that several parts define, if any of these has to do with Kafka or policies.
-func (s *splitter) conflicts(parts []*Part) (all []conflict) {
-	if !s.enabled || len(parts) < 2 {
-		return nil
+// goesWith reports whether a part belongs to the same choice as an alternative, although it has no rival itself: it
+// comes from the directory overlays/eu of the alternative, or from that of another application.
+func goesWith(p, alternative *Part, choice string) bool {
+	for _, own := range []string{alternative.path, alternative.root.path} {
+		for directory := filepath.Dir(own); directory != filepath.Dir(directory); directory = filepath.Dir(directory) {
+			if filepath.Base(directory) == choice {
+				suffix := filepath.Join(filepath.Base(filepath.Dir(directory)), choice)
+				return input.IsWithin(p.root.path, directory) || p.Kind == Kustomization && strings.HasSuffix(filepath.Dir(p.path), string(filepath.Separator)+suffix)
+			}
+		}
 	}
+	return false
+}
+
+// conflicts returns the sets of parts that are alternatives, starting with those that declare others.
+func (s *splitter) conflicts(parts []*Part) (all []conflict) {
 	definers := map[string][]*Part{}
-	for _, p := range parts {
-		for name := range s.definitions(p) {
+	for _, p := range s.withCommonBase(parts) {
+		for name := range s.definitions(p).objects {
 			definers[name] = append(definers[name], p)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(definers)) {
-		group := definers[name]
-		differs := func(p *Part) bool { return !document.Equal(s.defined[p][name], s.defined[group[0]][name]) }
-		// Kustomizations with the same workload are alternatives, even if they differ only in what they add.
-		rivals := len(group) > 1 && !strings.HasPrefix(name, "ConfigMap ") && !slices.ContainsFunc(group, func(p *Part) bool { return p.DeclaredBy != "" || p.Kind == Manifests })
-		if (rivals || slices.ContainsFunc(group[1:], differs)) && slices.ContainsFunc(group, func(p *Part) bool { return s.concerns[p] || p.Kustomized }) &&
-			!slices.ContainsFunc(all, func(c conflict) bool { return slices.Equal(c.parts, group) }) {
-			all = append(all, conflict{name, group, s.choices(group)})
+		for rest := definers[name]; len(rest) > 1; {
+			group := []*Part{rest[0]}
+			rest = slices.DeleteFunc(slices.Clone(rest[1:]), func(p *Part) bool {
+				joins := s.areAlternatives(group[0], p) || len(group) > 1 && s.areAlternatives(group[1], p)
+				if joins {
+					group = append(group, p)
+				}
+				return joins
+			})
+			if len(group) > 1 && !slices.ContainsFunc(all, func(c conflict) bool { return slices.Equal(c.parts, group) }) {
+				all = append(all, conflict{name, group, choices(group)})
+			}
 		}
 	}
-	return all
-}
-
-// sharedKinds are often defined by several parts of one cluster.
-var sharedKinds = []string{"", "Namespace", "CustomResourceDefinition", "ServiceAccount", "Secret", "StorageClass", "Application", "AppProject", "Kustomization", "HelmRepository", "GitRepository"}
-
-// definitions returns the objects of a part by name. Files that are named together are meant to be together.
-func (s *splitter) definitions(p *Part) map[string]*document.Node {
-	if known, ok := s.defined[p]; ok {
-		return known
-	}
-	all := map[string]*document.Node{}
-	if s.defined[p] = all; !p.Kustomized && (p.asGiven || p.Kind == Manifests && p.DeclaredBy == "" && s.argumentOf(p.path) == "") {
-		return all
-	}
-	for _, one := range s.objects(p, nil) {
-		if !slices.Contains(sharedKinds, one.kind()) && one.name() != "" {
-			all[one.kind()+" "+path.Join(cmp.Or(one.namespace(), s.Namespace), one.name())] = one.Node
-		}
-	}
-	s.concerns[p] = slices.ContainsFunc(s.files(p), func(file *document.File) bool { return unread.Concerns(file.Data) })
+	depth := func(c conflict) int { return len(slices.Collect(c.parts[0].lineage)) }
+	slices.SortStableFunc(all, func(a, b conflict) int { return depth(a) - depth(b) })
 	return all
 }
 
 // choices names parts by the first element in which their paths differ, or else by their declarations or values.
-func (s *splitter) choices(parts []*Part) []string {
+func choices(parts []*Part) []string {
 	keys := make([][]string, len(parts))
 	for i, p := range parts {
 		keys[i] = append(strings.Split(filepath.ToSlash(p.path), "/"), path.Base(p.DeclaredBy[strings.IndexByte(p.DeclaredBy, ' ')+1:]), p.Namespace)
 		if len(p.values) > 0 {
-			keys[i] = append(keys[i], filepath.Base(p.values[len(p.values)-1]))
+			keys[i] = append(keys[i], valuesName(p.values[len(p.values)-1]))
 		}
+		keys[i] = append(keys[i], strings.Split(filepath.ToSlash(p.root.path), "/")...)
 	}
 	names := make([]string, len(parts))
 	for at := 0; ; at++ {
@@ -191,8 +187,8 @@ func nameOfElement(element string) string {
 	if element == "kustomization" || element == "Chart" || element == "" {
 		return "base"
 	}
-	if stage := stageOf(element); stage != "" && stageOf(element[strings.LastIndexAny(element, "-_.")+1:]) == stage {
-		return stage // kafka-prod goes with orders-prod
+	if last := stages[strings.ToLower(element[strings.LastIndexAny(element, "-_.")+1:])]; last != "" {
+		return stageIn(element) // kafka-prod goes with orders-prod
 	}
 	return element
 }

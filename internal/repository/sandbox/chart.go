@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"helm.sh/helm/v4/pkg/chart/common"
 	valueutil "helm.sh/helm/v4/pkg/chart/common/util"
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
@@ -28,13 +29,14 @@ type Chart struct {
 	Name string
 	// Namespace is given to the objects that have none, unless it is empty.
 	Namespace string
-	Values    map[string]any
-}
-
-// meshAPIs are served in the clusters that Sluice is for. Charts look for them before they add policies.
-var meshAPIs = []string{
-	"networking.istio.io/v1", "networking.istio.io/v1beta1", "networking.istio.io/v1alpha3", "security.istio.io/v1", "security.istio.io/v1beta1",
-	"networking.k8s.io/v1/NetworkPolicy", "networking.k8s.io/v1/Ingress", "policy/v1/PodDisruptionBudget",
+	// Unplaced is true if a later step gives them that namespace.
+	Unplaced bool
+	Values   map[string]any
+	// Defaults, unless it is nil, replaces the chart's own values. So do DefaultFiles, which are in the chart, and
+	// need not exist if OptionalFiles is true.
+	Defaults      map[string]any
+	DefaultFiles  []string
+	OptionalFiles bool
 }
 
 // maxDepth bounds dependencies on other directories, which may form a cycle.
@@ -51,14 +53,16 @@ type chartLoader struct {
 
 func (j *Job) helm(release *Chart, result *Result) (text []byte, origins []string, err error) {
 	l := &chartLoader{j, result, map[string]string{}, map[string]Omission{}}
-	c, err := l.load(release.Path, maxDepth)
-	if err != nil {
-		return nil, nil, err
-	}
 	if release.Values == nil {
 		release.Values = map[string]any{}
 	}
-	context := helm.Release{Name: cmp.Or(release.Name, c.Name()), Namespace: cmp.Or(release.Namespace, "default"), APIVersions: meshAPIs}
+	var lookedUp []string
+	context := helm.Release{Namespace: cmp.Or(release.Namespace, "default"), APIVersions: servedAPIs(), LookedUp: func(kind string) { lookedUp = append(lookedUp, kind) }}
+	c, err := l.loadRelease(release)
+	if err != nil {
+		return nil, nil, err
+	}
+	context.Name = cmp.Or(release.Name, c.Name())
 	manifests, err := helm.Render(c, context, release.Values)
 	if values, err := valueutil.CoalesceValues(c, release.Values); err == nil {
 		l.noteAbsent(c, values, release.Namespace)
@@ -66,13 +70,55 @@ func (j *Job) helm(release *Chart, result *Result) (text []byte, origins []strin
 	if err != nil {
 		return nil, nil, err
 	}
+	result.Doubts = append(result.Doubts, slices.Concat(doubtLookups(c, lookedUp), doubtAPIs(c, context, release, manifests))...)
+	namespace := release.Namespace
+	if release.Unplaced {
+		namespace = ""
+	}
 	for i := range manifests {
-		if manifests[i].Text, err = withNamespace(manifests[i].Text, release.Namespace); err != nil {
+		if manifests[i].Text, err = withNamespace(manifests[i].Text, namespace); err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", manifests[i].Template, err)
 		}
 		origins = append(origins, l.source(c, release.Path, manifests[i].Template))
 	}
 	return helm.Join(manifests), origins, nil
+}
+
+// loadRelease reads the chart of a release, and replaces its default values as Flux does.
+func (l *chartLoader) loadRelease(release *Chart) (*chart.Chart, error) {
+	c, err := l.load(release.Path, maxDepth)
+	if err != nil {
+		return nil, err
+	}
+	defaults := release.Defaults
+	for _, name := range release.DefaultFiles {
+		at := slices.IndexFunc(c.Raw, func(file *common.File) bool { return file.Name == filepath.ToSlash(filepath.Clean(name)) })
+		if at < 0 && release.OptionalFiles {
+			continue
+		}
+		if at < 0 {
+			return nil, fmt.Errorf("it has no values file %s", name)
+		}
+		if defaults == nil {
+			defaults = map[string]any{}
+		}
+		if err := AddValues(defaults, c.Raw[at].Data); err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+	}
+	if defaults != nil {
+		c.Values = defaults
+	}
+	return c, nil
+}
+
+// allCharts returns a chart and its dependencies.
+func allCharts(c *chart.Chart) []*chart.Chart {
+	all := []*chart.Chart{c}
+	for i := 0; i < len(all); i++ {
+		all = append(all, all[i].Dependencies()...)
+	}
+	return all
 }
 
 // load reads a chart. A dependency that is not in its charts directory comes from its file:// path or a
@@ -87,6 +133,11 @@ func (l *chartLoader) load(path string, depth int) (*chart.Chart, error) {
 	c, err := loader.Load(path)
 	if err != nil {
 		return nil, err
+	}
+	for _, one := range allCharts(c) {
+		for _, files := range []*[]*common.File{&one.Raw, &one.Files, &one.Templates} {
+			*files = slices.DeleteFunc(*files, func(file *common.File) bool { return isInGit(file.Name) })
+		}
 	}
 	for _, template := range c.Templates {
 		if content, ok := l.Contents[filepath.Join(path, template.Name)]; ok {

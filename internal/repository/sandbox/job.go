@@ -6,14 +6,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"text/template"
-
-	"github.com/Masterminds/sprig/v3"
 
 	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
-// Job is one thing to render. It has a Kustomization, a Chart or Templates. All paths are absolute.
+// Job is one thing to render. It has a Kustomization, a Chart, Templates or a Substitution. All paths are absolute.
 type Job struct {
 	// Roots are the directories that the job may read, without symbolic links.
 	Roots []string
@@ -25,6 +22,7 @@ type Job struct {
 	Kustomization *Kustomization
 	Chart         *Chart
 	Templates     *Templates
+	Substitution  *Substitution
 }
 
 // Result is the outcome of a Job.
@@ -36,10 +34,23 @@ type Result struct {
 	Read []string
 	// Omitted lists what was left out, because it needs the network or a plugin.
 	Omitted []Omission
-	// Expanded holds the results of Templates.
+	// Doubts lists why a cluster may get other objects from a chart.
+	Doubts []string
+	// Expanded holds the results of Templates or a Substitution.
 	Expanded []string
 	Error    string
 }
+
+// Size returns the number of bytes that were rendered.
+func (r *Result) Size() int {
+	size := len(r.Text)
+	for _, text := range r.Expanded {
+		size += len(text)
+	}
+	return size
+}
+
+var errTooLarge = fmt.Errorf("the rendered manifests: %w", &input.SizeError{Limit: maxSize})
 
 // Omission is a part of a kustomization or chart that was left out.
 type Omission struct {
@@ -62,12 +73,6 @@ const (
 	Transformer OmissionKind = "transformer plugin"
 )
 
-// Templates are Go templates, each of which is expanded with each of the Parameters.
-type Templates struct {
-	Texts      []string
-	Parameters []map[string]any
-}
-
 func (j *Job) run() (result *Result) {
 	result = &Result{}
 	var err error
@@ -75,11 +80,11 @@ func (j *Job) run() (result *Result) {
 		if reason := recover(); reason != nil {
 			err = fmt.Errorf("%v", reason)
 		}
-		if err == nil && len(result.Text) > maxSize {
-			err = fmt.Errorf("the rendered manifests: %w", &input.SizeError{Limit: maxSize})
+		if err == nil && result.Size() > maxSize {
+			err = errTooLarge
 		}
 		if err != nil {
-			result.Text, result.Origins, result.Error = nil, nil, err.Error()
+			result.Text, result.Origins, result.Expanded, result.Error = nil, nil, nil, err.Error()
 		}
 	}()
 	switch {
@@ -87,6 +92,8 @@ func (j *Job) run() (result *Result) {
 		err = j.kustomize(result)
 	case j.Chart != nil:
 		result.Text, result.Origins, err = j.helm(j.Chart, result)
+	case j.Substitution != nil:
+		result.Expanded, err = j.Substitution.expand()
 	default:
 		result.Expanded, err = j.Templates.expand()
 	}
@@ -96,13 +103,20 @@ func (j *Job) run() (result *Result) {
 // ErrOutside is the error for a path that leads out of the roots.
 var ErrOutside = errors.New("it is outside the repository")
 
-// Resolve returns a path without symbolic links, or an error if it does not exist or is outside the roots.
+// Resolve returns a path without symbolic links, or an error if it does not exist or is outside the roots. So is
+// Git's own directory, where a CI checkout may keep a token.
 func Resolve(roots []string, path string) (string, error) {
 	resolved, err := filepath.EvalSymlinks(path)
-	if err == nil && !slices.ContainsFunc(roots, func(root string) bool { return input.IsWithin(resolved, root) }) {
+	if err == nil && !slices.ContainsFunc(roots, func(root string) bool {
+		return input.IsWithin(resolved, root) && !isInGit(strings.TrimPrefix(resolved, root))
+	}) {
 		return "", fmt.Errorf("%s: %w", path, ErrOutside)
 	}
 	return resolved, err
+}
+
+func isInGit(path string) bool {
+	return slices.ContainsFunc(strings.Split(filepath.ToSlash(path), "/"), func(element string) bool { return strings.EqualFold(element, ".git") })
 }
 
 // CopyOf returns the local copy of a URL or chart name, or "". The longest matching name applies.
@@ -128,33 +142,4 @@ func BareURL(url string) string {
 		url = strings.Replace(rest, ":", "/", 1)
 	}
 	return strings.TrimSuffix(strings.NewReplacer(".git//", "/", ".git/", "/", "//", "/").Replace(url+"/"), "/")
-}
-
-func (t *Templates) expand() (all []string, err error) {
-	functions := sprig.HermeticTxtFuncMap()
-	functions["normalize"] = Normalize
-	for _, parameters := range t.Parameters {
-		for _, text := range t.Texts {
-			var expanded strings.Builder
-			parsed, err := template.New("").Funcs(functions).Parse(text)
-			if err == nil {
-				err = parsed.Execute(&expanded, parameters)
-			}
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, expanded.String())
-		}
-	}
-	return all, nil
-}
-
-// Normalize makes a text a valid object name, as the Argo CD function of that name does.
-func Normalize(text string) string {
-	return strings.Trim(strings.Map(func(r rune) rune {
-		if r == '.' || r >= '0' && r <= '9' || r >= 'a' && r <= 'z' {
-			return r
-		}
-		return '-'
-	}, strings.ToLower(text)), "-.")
 }

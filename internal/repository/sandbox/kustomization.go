@@ -3,8 +3,10 @@ package sandbox
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io/fs"
 	"maps"
 	"os"
@@ -15,6 +17,7 @@ import (
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
+	"sigs.k8s.io/kustomize/kyaml/kio"
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/internal/files/input"
@@ -30,6 +33,12 @@ type Kustomization struct {
 	Virtual bool
 	// Edits are added to it, as Flux and Argo CD do before they build.
 	Edits types.Kustomization
+	// Labels and Annotations are added to the metadata of each object, and not to its pod template.
+	Labels, Annotations map[string]string
+	// Plain is true for a directory that Argo CD applies without kustomize, whose objects need no name.
+	Plain bool
+	// Without lists the resources that are left out.
+	Without []string
 	// Namespace is given to the objects that have none, unless it is empty.
 	Namespace string
 	// Manifests is the content of the resource named Inline.
@@ -67,15 +76,20 @@ func (c *confined) ReadFile(path string) ([]byte, error) {
 	}
 	top := c.job.Kustomization
 	data, err := c.read(path)
+	generated := path == top.File && (top.Virtual || errors.Is(err, fs.ErrNotExist))
 	switch {
-	case path == top.File && (top.Virtual || errors.Is(err, fs.ErrNotExist)):
-		data = nil
+	case generated:
+	case err == nil && top.Plain && !overlay.IsKustomization(path):
+		return withNames(data), nil
 	case err != nil || !overlay.IsKustomization(path):
 		return data, err
 	}
 	var k types.Kustomization
-	if len(bytes.TrimSpace(data)) > 0 && k.Unmarshal(data) != nil {
-		return data, nil //nolint:nilerr // kustomize reports it
+	if !generated {
+		if k, err = ParseKustomization(data); err != nil {
+			c.failed = cmp.Or(c.failed, fmt.Errorf("%s: %w", path, err))
+			return nil, err
+		}
 	}
 	k.FixKustomization()
 	if path == top.File {
@@ -88,6 +102,35 @@ func (c *confined) ReadFile(path string) ([]byte, error) {
 	}
 	k.MetaData = cmp.Or(k.MetaData, &types.ObjectMeta{Name: "kustomization"}) // kustomize rejects one that has become empty
 	return yaml.Marshal(&k)
+}
+
+// ParseKustomization returns an error for a file that kustomize rejects.
+func ParseKustomization(data []byte) (k types.Kustomization, err error) {
+	if err := k.Unmarshal(data); err != nil {
+		return k, err
+	}
+	if problems := k.EnforceFields(); len(problems) > 0 {
+		return k, errors.New(problems[0])
+	}
+	return k, k.CheckEmpty()
+}
+
+// withNames names the objects that only have a generateName, since kustomize rejects those.
+func withNames(data []byte) []byte {
+	if !bytes.Contains(data, []byte("generateName")) {
+		return data
+	}
+	objects, err := kio.FromBytes(data)
+	for i, object := range objects {
+		if prefix, _ := object.GetString("metadata.generateName"); prefix != "" && object.GetName() == "" {
+			err = cmp.Or(err, object.SetName(fmt.Sprintf("%s%05x", prefix, crc32.ChecksumIEEE(data)>>12+uint32(i))))
+		}
+	}
+	named, printErr := kio.StringAll(objects)
+	if cmp.Or(err, printErr) != nil {
+		return data // kustomize reports it
+	}
+	return []byte(named)
 }
 
 func (c *confined) read(path string) ([]byte, error) {
@@ -116,6 +159,13 @@ func (top *Kustomization) edit(k *types.Kustomization) {
 		}
 		k.CommonAnnotations[key] = value
 	}
+	if len(top.Labels) > 0 {
+		k.Labels = append(k.Labels, types.Label{Pairs: top.Labels})
+	}
+	if annotations, _ := json.Marshal(top.Annotations); len(top.Annotations) > 0 {
+		k.Transformers = append(k.Transformers, fmt.Sprintf(
+			"apiVersion: builtin\nkind: AnnotationsTransformer\nmetadata: {name: common}\nannotations: %s\nfieldSpecs: [{path: metadata/annotations, create: true}]\n", annotations))
+	}
 	if top.Namespace != "" {
 		k.Transformers = append(k.Transformers, fmt.Sprintf(
 			"apiVersion: builtin\nkind: NamespaceTransformer\nmetadata: {name: default, namespace: %q}\nunsetOnly: true\nsetRoleBindingSubjects: none\n", top.Namespace))
@@ -132,6 +182,7 @@ func (c *confined) localize(k *types.Kustomization, file string) error {
 		var kept []string
 		for _, entry := range *list {
 			switch local := CopyOf(c.job.Copies, entry); {
+			case slices.Contains(c.job.Kustomization.Without, filepath.Join(directory, entry)):
 			case !overlay.IsRemote(directory, entry):
 				kept = append(kept, entry)
 			case local == "":

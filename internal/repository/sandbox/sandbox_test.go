@@ -8,7 +8,7 @@ import (
 )
 
 func expand(text string) *Job {
-	return &Job{Templates: &Templates{Texts: []string{text}, Parameters: []map[string]any{{"name": "Orders_EU"}}}}
+	return &Job{Templates: &Templates{Go: true, Texts: []string{text}, Parameters: []map[string]any{{"name": "Orders_EU"}}}}
 }
 
 func TestAnEndlessJobIsStoppedAndTheNextOneRuns(t *testing.T) {

@@ -1,0 +1,82 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+const codeBlocksClient verdict.Code = "companions/blocks-client"
+
+// withhold drops the generated objects for which reason returns one.
+func (b *companionWriter) withhold(reason func(index int) string) (err error) {
+	var kept []generatedObject
+	for i, one := range b.generated {
+		if why := reason(i); why != "" {
+			delete(b.written, one.name)
+			err = cmp.Or(err, b.logf("%s: %s skipped: %s [%s]", one.owner, one.name, why, codeBlocksClient))
+		} else {
+			kept = append(kept, one)
+		}
+	}
+	b.generated = kept
+	return err
+}
+
+// withholdHarmful drops the objects that would break a connection between some manifests, of those that apply to them.
+func (b *companionWriter) withholdHarmful(ctx context.Context, unchanged *impact, applies func(generatedObject) bool) error {
+	harmful, err := unchanged.harmful(ctx, len(b.generated), func(chosen []int) map[string][]byte {
+		var objects []generatedObject
+		for _, i := range chosen {
+			if applies(b.generated[i]) {
+				objects = append(objects, b.generated[i])
+			}
+		}
+		return map[string][]byte{"(generated)": joinObjects(objects)}
+	})
+	return cmp.Or(err, b.withhold(func(i int) string {
+		if broken, withheld := harmful[i]; withheld {
+			return broken.String()
+		}
+		return ""
+	}))
+}
+
+// protectOthers drops the objects that could cut off a client of another environment, which shares their servers.
+func (b *companionWriter) protectOthers(ctx context.Context, own *app.Environment) error {
+	if own == nil {
+		return nil
+	}
+	for _, other := range own.Others {
+		shares := func(one generatedObject) bool { return one.from != nil && other.Has(one.from) }
+		if other.Unlisted || other.Undeclared || !slices.ContainsFunc(b.generated, shares) {
+			continue
+		}
+		quiet := b.Quiet()
+		quiet.Use(other)
+		quiet.DoubtCharts(other)
+		inputs := other.Inputs()
+		review, _, err := quiet.Prepare(ctx, inputs)
+		if err != nil {
+			return fmt.Errorf("environment %s, which shares servers with %s: %w", other.Name, own.Name, err)
+		}
+		review.EachObject(ctx, inputs, func(pipeline.Request, bool) {})
+		gap := unread.First(review.Unread(), (*unread.Scope).MayHideClients)
+		err = b.withhold(func(i int) string {
+			if one := b.generated[i]; gap != nil && shares(one) && enforces(one.name.Kind, string(one.text)) {
+				return mayBlock(gap)
+			}
+			return ""
+		})
+		if err := cmp.Or(err, b.withholdHarmful(ctx, newImpact(b.App, other.Inputs(), pipeline.Whole), shares)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

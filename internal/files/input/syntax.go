@@ -1,0 +1,30 @@
+package input
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"regexp"
+
+	"go.yaml.in/yaml/v4"
+)
+
+// IsYAML reports whether a text is well-formed YAML or JSON, whatever it holds.
+func IsYAML(text []byte) bool {
+	if text = TrimMark(text); json.Valid(text) {
+		return true
+	}
+	for decoder := yaml.NewDecoder(bytes.NewReader(text)); ; {
+		if err := decoder.Decode(&yaml.Node{}); err != nil {
+			return errors.Is(err, io.EOF)
+		}
+	}
+}
+
+var objectFields = regexp.MustCompile(`(?m)^(kind|metadata):`)
+
+// MayBeManifest is false for a well-formed text that is something else.
+func MayBeManifest(text []byte) bool {
+	return bytes.Contains(text, []byte("apiVersion")) || objectFields.Match(text) || !IsYAML(text)
+}

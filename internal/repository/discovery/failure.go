@@ -1,0 +1,114 @@
+package discovery
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/files/overlay"
+	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/repository/sandbox"
+)
+
+// fail lists a part that could not be rendered. Its complete manifests are still checked, as they are written.
+func (d *discovery) fail(p *Part, reason string) {
+	text, whole := d.inspectFailed(p, reason)
+	remedy, forced := "correct it, or skip it with --exclude", ""
+	if p.Kind == Chart {
+		remedy = "pass the output of helm template with the values that it needs, or skip it with --exclude"
+	} else {
+		forced = p.job.Kustomization.Edits.Namespace
+	}
+	scope := unread.OfText(text, p.Namespace)
+	if strings.Contains(reason, sandbox.ErrOutside.Error()) {
+		whole, remedy = false, "pass that directory too"
+	}
+	if !whole {
+		scope = unread.Anything(forced)
+	}
+	scope.Files = p.Written
+	p.Files, p.Written = slices.Clone(p.Written), nil
+	for i, file := range d.all { // a patch or template that is named must not pass unchecked
+		if d.Sources[i].Directory == "" && !d.Sources[i].Kustomized && (slices.Contains(p.uses, file) || input.IsWithin(file, filepath.Join(filepath.Dir(p.path), "templates"))) &&
+			bytes.Contains(d.file(file).Data, []byte("apiVersion")) && file != p.path {
+			p.Files = append(p.Files, d.display(file))
+		}
+	}
+	p.Files = slices.DeleteFunc(p.Files, func(name string) bool { return d.broken[resolved(name)] != nil })
+	at := document.Position{File: d.display(p.path)}
+	if !exists(p.path) {
+		at.File = p.Name
+	}
+	d.note(p, at, "the "+string(p.Kind)+" could not be rendered: "+d.shorten(reason), remedy, scope)
+	if len(p.Unread) > 0 && slices.ContainsFunc(p.uses, func(file string) bool { return d.invalid[file] }) {
+		d.unsettled = append(d.unsettled, p.Unread[len(p.Unread)-1])
+	}
+}
+
+var templateSyntax = regexp.MustCompile(`parse error at \([^/]+/(templates/[^:)]+):(\d+)\): (.*)`)
+
+// inspectFailed records the syntax errors in the files of a part, and returns their text. whole is false if a file
+// is missing or broken, so that the text does not show what the part would deploy.
+func (d *discovery) inspectFailed(p *Part, reason string) (text []byte, whole bool) {
+	files, whole := p.uses, true
+	if p.Kind == Chart {
+		chart := filepath.Dir(p.path)
+		values, _ := json.Marshal(p.job.Chart.Values)
+		text = append(d.textBelow(chart), values...)
+		if own := filepath.Join(chart, "values.yaml"); exists(own) {
+			files = append(slices.Clip(files), own)
+		}
+		if found := templateSyntax.FindStringSubmatch(reason); found != nil && !strings.Contains(found[3], "not defined") {
+			template := filepath.Join(chart, found[1])
+			d.broken[template], whole = fmt.Errorf("%s:%s: %s", d.display(template), found[2], d.shorten(found[3])), false
+		}
+	}
+	for _, file := range files {
+		data := d.file(file).Data
+		if text = append(append(text, data...), '\n'); file == p.path && p.Kind == Manifests || d.Excluded(d.display(file)) {
+			continue // the kustomization that Flux or Argo CD generates
+		}
+		if !d.isGeneratorInput(file) {
+			d.noteSyntax(file)
+		}
+		whole = whole && d.contains(file) && d.broken[file] == nil && !d.invalid[file] && (d.index.At(file) != nil || !isDirectory(file))
+	}
+	return text, whole
+}
+
+// isGeneratorInput reports whether a kustomization only copies a file, which need not be YAML then.
+func (d *discovery) isGeneratorInput(file string) bool {
+	return slices.ContainsFunc(d.index.Owners(file), func(k *overlay.Kustomization) bool { return !k.Configures(file) }) ||
+		!overlay.IsKustomization(file) && !slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(file))
+}
+
+// noteSyntax records the syntax error of a file, if it has one.
+func (d *discovery) noteSyntax(path string) {
+	file := document.NewFile(d.display(path), d.file(path).Data)
+	if d.broken[path] != nil || d.Excluded(file.Name) {
+		return
+	}
+	if overlay.IsKustomization(path) {
+		_, err := sandbox.ParseKustomization(file.Data)
+		if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+			d.broken[path] = fmt.Errorf("%s: kustomize does not accept a %s for %s; correct the file", file.Name, mismatch.Value, cmp.Or(mismatch.Field, "a kustomization"))
+		}
+	}
+	if input.IsYAML(file.Data) {
+		return
+	}
+	for _, err := range document.Read(file) {
+		if err != nil {
+			d.broken[path] = err
+			return
+		}
+	}
+}
