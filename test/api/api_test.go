@@ -16,7 +16,7 @@ const root = "../.."
 
 func TestCompatibleWithReleases(t *testing.T) {
 	current := load(t, root)
-	for _, commit := range []string{"5e3bb6e", "7d3f8612"} {
+	for _, commit := range []string{"5e3bb6e", "7d3f8612", "78f4d595"} {
 		t.Run(commit, func(t *testing.T) {
 			for _, change := range incompatibilities(release(t, commit), current) {
 				t.Errorf("%s\nKeep the old name in the package's deprecated.go.", change)

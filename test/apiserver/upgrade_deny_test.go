@@ -12,21 +12,11 @@ import (
 
 const denyByDefault = " --set settings.actions.default=deny"
 
-// wantDenyScope checks that only an upgrade from the first release limits a broad deny to its rules.
-func (r *oldRelease) wantDenyScope(t *testing.T) {
-	t.Helper()
-	want := ""
-	if r.tooOld {
-		want = findings.FirstVersion
-	}
-	wantDenyUpTo(t, want)
-}
-
 func (r *oldRelease) keepDenyScopeWithInstall(t *testing.T) {
 	user := newUpgrading(t)
 	shell(t, r.program+" install"+pinnedToDev+denyByDefault)
 	user.install(t, "--set", "image.tag=v2")
-	r.wantDenyScope(t)
+	wantDenyUpTo(t, r.denyUpTo)
 	user.install(t, "--set", "settings.actions.denyUpTo=0.2")
 	wantText(t, settingsOf(t).Data["settings.yaml"], `denyUpTo: "0.2"`)
 }
@@ -37,7 +27,7 @@ func (r *oldRelease) keepDenyScopeWithHelm(t *testing.T) {
 	shell(t, "helm install sluice "+r.chart+" -n sluice-system --create-namespace"+pinnedToDev+denyByDefault)
 	for _, tag := range []string{"v2", "v3"} {
 		shell(t, upgrade+"image.tag="+tag)
-		r.wantDenyScope(t)
+		wantDenyUpTo(t, r.denyUpTo)
 	}
 	shell(t, upgrade+"settings.actions.denyUpTo=0.2")
 	wantText(t, settingsOf(t).Data["settings.yaml"], `denyUpTo: "0.2"`)

@@ -20,7 +20,9 @@ const pinnedToDev = " --set image.repository=registry.example.com/sluice --set i
 type oldRelease struct {
 	commit string
 	// tooOld reports that its webhook cannot run the current chart.
-	tooOld         bool
+	tooOld bool
+	// denyUpTo is the setting after an upgrade of an installation whose default action is deny.
+	denyUpTo       string
 	program, chart string
 }
 
@@ -28,7 +30,7 @@ func TestUpgradesFromReleases(t *testing.T) {
 	if testing.Short() {
 		t.Skip("-short upgrades only from the latest release")
 	}
-	for _, old := range []*oldRelease{{commit: "976e3f8", tooOld: true}, {commit: "5e3bb6e"}} {
+	for _, old := range []*oldRelease{{commit: "976e3f8", tooOld: true, denyUpTo: findings.FirstVersion}, {commit: "5e3bb6e"}} {
 		t.Run(old.commit, func(t *testing.T) {
 			old.build(t)
 			t.Run("install", old.upgradeWithInstall)
@@ -52,19 +54,24 @@ func TestUpgradesFromReleases(t *testing.T) {
 			}
 		})
 	}
+	t.Run("7d3f8612", (&oldRelease{commit: "7d3f8612"}).keepSettingsAndRollBack)
 }
 
-// 0.2 already has the chart's webhooks, flags and filters, so fewer cases apply.
 func TestUpgradeFromTheLatestRelease(t *testing.T) {
-	old := &oldRelease{commit: "7d3f8612"}
-	old.build(t)
-	t.Run("deny with install", old.keepDenyScopeWithInstall)
-	t.Run("rollback with install", old.rollBackWithInstall)
+	(&oldRelease{commit: "78f4d595", denyUpTo: "0.3"}).keepSettingsAndRollBack(t)
+}
+
+// keepSettingsAndRollBack has the cases for 0.2 and later, which already have the chart's webhooks,
+// flags and filters.
+func (r *oldRelease) keepSettingsAndRollBack(t *testing.T) {
+	r.build(t)
+	t.Run("deny with install", r.keepDenyScopeWithInstall)
+	t.Run("rollback with install", r.rollBackWithInstall)
 	t.Run("deny and rollback with Helm", func(t *testing.T) {
-		old.keepDenyScopeWithHelm(t)
+		r.keepDenyScopeWithHelm(t)
 		shell(t, "helm rollback sluice 1 -n sluice-system")
 		wantImage(t, "registry.example.com/sluice:dev")
-		wantDenyUpTo(t, "")
+		wantDenyUpTo(t, r.denyUpTo)
 	})
 }
 
@@ -77,7 +84,7 @@ func (r *oldRelease) rollBackWithInstall(t *testing.T) {
 	if err := os.WriteFile(values, []byte(get(t, &corev1.ConfigMap{}, "sluice-system", "sluice-values").Data["values.yaml"]), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	user.install(t, "--set", "image.tag=v2,initOrdering.enabled=true,settings.actions.denyUpTo=0.3")
+	user.install(t, "--set", "image.tag=v2,initOrdering.enabled=true,settings.actions.denyUpTo="+findings.MinorVersion)
 
 	shell(t, r.program+" install -f "+values)
 	wantImage(t, "registry.example.com/sluice:dev")
