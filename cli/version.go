@@ -73,7 +73,7 @@ the platform.`,
 	return command
 }
 
-// String formats the build on one line: "sluice v0.3.0 (1a2b3c4d, 2026-11-23T15:04:05Z, go1.26.0
+// String formats the build on one line: "sluice v0.4.0 (1a2b3c4d, 2026-11-23T15:04:05Z, go1.26.0
 // linux/amd64)".
 func (b build) String() string {
 	text := "sluice " + b.Version + " ("

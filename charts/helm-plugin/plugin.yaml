@@ -4,7 +4,7 @@
 apiVersion: v1
 type: postrenderer/v1
 name: sluice
-version: 0.3.0
+version: 0.4.0
 sourceURL: https://github.com/sluice-dev/sluice
 runtime: subprocess
 runtimeConfig:

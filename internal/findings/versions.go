@@ -11,7 +11,7 @@ const VersionPattern = `^(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)$`
 // MinorVersion and Version are the one source of Sluice's version: that of the CLI, the chart, the
 // image and the rules. After a change, run make generate, which writes it to the chart.
 const (
-	MinorVersion = "0.3"
+	MinorVersion = "0.4"
 	Version      = MinorVersion + ".0"
 )
 
