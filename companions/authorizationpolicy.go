@@ -49,7 +49,8 @@ func (s *generator) authorization(ctx context.Context) {
 	if len(ports) == 0 {
 		return
 	}
-	if s.hasPolicy(ctx, ports) {
+	name := s.workload.Object.Name + "-quorum"
+	if s.hasPolicy(ctx, ports, name) {
 		return
 	}
 	account, quorum := s.account(), "port "+strings.Join(ports, ", ")
@@ -62,7 +63,7 @@ func (s *generator) authorization(ctx context.Context) {
 		s.omit(verdict.CompanionMembers, s.workload.Root, "AuthorizationPolicy skipped for %s: cannot determine whether all quorum members are pods of this workload", quorum)
 	default:
 		s.write(surroundings.AuthorizationPolicy, verdict.CompanionAuthorization,
-			s.newManifest("security.istio.io/v1", "AuthorizationPolicy", s.workload.Object.Name+"-quorum", authorizationSpec{
+			s.newManifest("security.istio.io/v1", "AuthorizationPolicy", name, authorizationSpec{
 				labelSelector{surroundings.Labels(s.labels)}, "DENY", []authorizationRule{{
 					[]map[string]source{{"source": {[]string{s.principal(ctx, account)}}}},
 					[]map[string]operation{{"operation": {ports}}},
@@ -118,20 +119,34 @@ func (s *generator) usesMTLS(ports []string) bool {
 }
 
 // hasPolicy reports whether an existing AuthorizationPolicy covers one of the ports, and records an
-// omission if so.
-func (s *generator) hasPolicy(ctx context.Context, ports []string) bool {
+// omission if so. A dry run controls nothing, so it only counts if it is the policy that would be
+// generated under name, or one that completes it.
+func (s *generator) hasPolicy(ctx context.Context, ports []string, name string) bool {
 	if s.hiddenPolicy(ctx, surroundings.AuthorizationPolicy) {
 		return true
 	}
 	own, _ := s.inputs.Objects(ctx, surroundings.AuthorizationPolicy, s.namespace())
 	mesh, _ := s.inputs.Objects(ctx, surroundings.AuthorizationPolicy, s.inputs.Mesh(ctx).RootNamespace)
 	for _, one := range slices.Concat(own, mesh) {
-		if s.covers(one, ports) {
+		if s.covers(one, ports) && !isDryRun(one) {
 			s.omitFor(verdict.CompanionAlready, one, nil, "AuthorizationPolicy %s already controls access to port %s", one.Root.At("metadata", "name").Text(), strings.Join(ports, ", "))
 			return true
 		}
 	}
+	for _, one := range own {
+		found := one.Root.At("metadata", "name").Text()
+		if s.covers(one, ports) && (found == name || strings.TrimRight(found, "0123456789") == name+"-") {
+			s.omitFor(verdict.CompanionAlready, one, nil, "AuthorizationPolicy %s already covers port %s, but as a dry run that denies nothing; remove its annotation %s to enforce it",
+				found, strings.Join(ports, ", "), dryRun)
+			return true
+		}
+	}
 	return false
+}
+
+func isDryRun(policy surroundings.Object) bool {
+	is, _ := strconv.ParseBool(policy.Root.At("metadata", "annotations", dryRun).Text()) // Istio enforces it for any other value
+	return is
 }
 
 // account returns the pods' service account as it appears in a principal, or "" for the default
@@ -188,8 +203,11 @@ func (s *generator) covers(policy surroundings.Object, ports []string) bool {
 	if len(spec.Get("targetRefs").Items()) > 0 || spec.Get("targetRef") != nil {
 		return false // they select gateways and waypoints
 	}
-	if cmp.Or(spec.Get("action").Text(), "ALLOW") == "ALLOW" {
+	switch spec.Get("action").Text() {
+	case "", "ALLOW":
 		return true
+	case "AUDIT":
+		return false // it only logs
 	}
 	for _, rule := range spec.Get("rules").Items() {
 		for _, to := range rule.Get("to").Items() {

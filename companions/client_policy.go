@@ -31,13 +31,13 @@ func (s *generator) access(ctx context.Context) {
 		s.omit(verdict.CompanionAccount, s.workload.Pod.Get("spec"), "AuthorizationPolicy for clients skipped: the pods have no dedicated service account that a policy could allow")
 		return
 	}
-	found := s.findCallers(ctx)
+	found, name := s.findCallers(ctx), s.workload.Object.Name+"-clients"
 	var rules []authorizationRule
 	var restricted []pods.Port
 	var blocked []openPort
 	for i := range ports {
 		port, number := &ports[i], strconv.Itoa(ports[i].Number)
-		if s.hasPolicy(ctx, []string{number}) {
+		if s.hasPolicy(ctx, []string{number}, name) {
 			continue
 		}
 		switch accounts, ok := s.allowedPrincipals(ctx, port, own, found); {
@@ -49,7 +49,6 @@ func (s *generator) access(ctx context.Context) {
 			blocked = append(blocked, s.leftOpen(port.Number))
 		}
 	}
-	name := s.workload.Object.Name + "-clients"
 	existing, _ := s.inputs.Object(ctx, surroundings.AuthorizationPolicy, s.namespace(), name)
 	completes := existing.Root != nil && slices.ContainsFunc(ports, func(port pods.Port) bool { return s.covers(existing, []string{strconv.Itoa(port.Number)}) })
 	switch {

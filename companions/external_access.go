@@ -232,16 +232,18 @@ func runsGateway(client *links.Client) bool {
 	return false
 }
 
+func (s *generator) gatewayPolicyName() string { return s.workload.Object.Name + "-outside" }
+
 // gatewayPolicy generates the AuthorizationPolicy that limits the external listener to the gateway.
 func (s *generator) gatewayPolicy(ctx context.Context, gateway *links.Client) {
 	port := strconv.Itoa(s.outside.port())
 	switch {
-	case s.namespace() == s.inputs.Mesh(ctx).RootNamespace, s.hasPolicy(ctx, []string{port}):
+	case s.namespace() == s.inputs.Mesh(ctx).RootNamespace, s.hasPolicy(ctx, []string{port}, s.gatewayPolicyName()):
 	case gateway == nil || gateway.Object.Namespace == "":
 		s.omit(verdict.CompanionClientsUnknown, s.workload.Root, "AuthorizationPolicy skipped for external port %s: the manifests do not identify a single gateway to allow; add its Deployment with --context-file", port)
 	case s.usesMTLS([]string{port}):
 		s.write(surroundings.AuthorizationPolicy, verdict.CompanionExposed,
-			s.newManifest("security.istio.io/v1", "AuthorizationPolicy", s.workload.Object.Name+"-outside", authorizationSpec{
+			s.newManifest("security.istio.io/v1", "AuthorizationPolicy", s.gatewayPolicyName(), authorizationSpec{
 				labelSelector{surroundings.Labels(s.labels)}, "DENY", []authorizationRule{{
 					[]map[string]source{{"source": {[]string{s.principal(ctx, gateway.Account())}}}},
 					[]map[string]operation{{"operation": {[]string{port}}}},

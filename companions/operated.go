@@ -86,7 +86,7 @@ func (s *generator) routeOperated(ctx context.Context, listener *operators.Exter
 		s.omit(verdict.CompanionOperator, listener.Node, "the routes assume the node IDs that Strimzi assigns in a new cluster. For a running cluster, pass its KafkaNodePools from kubectl get -o yaml with --context-file")
 	}
 	port := strconv.Itoa(s.outside.port())
-	if surroundings.KindOf(s.workload.Root) != surroundings.StrimziKafka && !s.hasPolicy(ctx, []string{port}) { // policiesOf covers its ports
+	if surroundings.KindOf(s.workload.Root) != surroundings.StrimziKafka && !s.hasPolicy(ctx, []string{port}, s.gatewayPolicyName()) { // policiesOf covers its ports
 		s.omit(verdict.CompanionOperator, listener.Node, "AuthorizationPolicy skipped for port %s: cannot determine whether the gateway reaches an operator's pods over Istio mTLS. The listener itself authenticates clients", port)
 	}
 }
