@@ -24,7 +24,7 @@ import (
 const (
 	dialTimeout    = 10 * time.Second
 	requestTimeout = 20 * time.Second
-	// idleTimeout keeps the connection open. Behind a Service, a new one may reach another broker.
+	// idleTimeout keeps the connection open while the broker does. Behind a Service, a new one may reach another broker.
 	idleTimeout = 15 * time.Minute
 	// maxResponseSize is in bytes; 100,000 ACLs take 10 MiB.
 	maxResponseSize = 256 << 20
@@ -102,7 +102,7 @@ func (o *Options) dial(ctx context.Context, network, address string) (connection
 		return nil, &dialError{err}
 	}
 	if o.TLS == nil {
-		return connection, nil
+		return watch(connection), nil
 	}
 	config := o.TLS.Clone()
 	host, _, _ := net.SplitHostPort(address)
@@ -112,7 +112,7 @@ func (o *Options) dial(ctx context.Context, network, address string) (connection
 		_ = connection.Close()
 		return nil, &dialError{handshakeError(err)}
 	}
-	return secured, nil
+	return watch(secured), nil
 }
 
 // request sends a request to the current broker or, if that fails, to the other bootstrap
