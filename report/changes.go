@@ -37,7 +37,7 @@ func (c *Changes) Write(file File) error {
 }
 
 func (c *Changes) object(out *bytes.Buffer, name string, object *Object) {
-	fmt.Fprintf(out, "%s %s\n", c.style.strong(name+":"), object.Object)
+	fmt.Fprintf(out, "%s %s\n", c.style.strong(oneLine(name)+":"), oneLine(object.Object.String()))
 	for _, change := range object.Verdict.Changes {
 		did, paint := "changed", c.style.good
 		if change.Shadow {
@@ -59,7 +59,7 @@ func (c *Changes) object(out *bytes.Buffer, name string, object *Object) {
 }
 
 func (c *Changes) line(out *bytes.Buffer, did, place, message string, reason verdict.Code) {
-	fmt.Fprintf(out, "  %s %4s: %s %s\n", did, place, message, c.style.faint("["+string(reason)+"]"))
+	fmt.Fprintf(out, "  %s %4s: %s %s\n", did, oneLine(place), oneLine(message), c.style.faint("["+string(reason)+"]"))
 }
 
 // place formats a location as a line number, prefixed with its file if that is not name.

@@ -71,23 +71,23 @@ func (f *Findings) secrets(file File) map[line]bool {
 
 func (f *Findings) finding(out *bytes.Buffer, file *File, finding *verdict.Finding, hidden map[line]bool) {
 	at := finding.Location
-	place := at.File + ":" + strconv.Itoa(at.Line) + ":" + strconv.Itoa(at.Column) + ":"
-	put(out, f.style.strong(place), " ", f.severity(finding), ": ", finding.Message, " ", f.style.faint("["+finding.Rule+"]"), "\n")
+	place := oneLine(at.File) + ":" + strconv.Itoa(at.Line) + ":" + strconv.Itoa(at.Column) + ":"
+	put(out, f.style.strong(place), " ", f.severity(finding), ": ", oneLine(finding.Message), " ", f.style.faint("["+finding.Rule+"]"), "\n")
 	if file.Line != nil && !hidden[line{at.File, at.Line}] {
 		f.excerpt(out, file, at)
 	}
-	put(out, "    ", f.style.faint(placeOf(finding)), "\n")
+	put(out, "    ", f.style.faint(oneLine(placeOf(finding))), "\n")
 	if finding.NotDenied != "" {
-		put(out, "    not denied: ", finding.NotDenied, "\n")
+		put(out, "    not denied: ", oneLine(finding.NotDenied), "\n")
 	}
 	if finding.Fix != nil && finding.Fix.Refused != "" {
-		fmt.Fprintf(out, "    cannot be fixed automatically: %s\n", finding.Fix.Refused)
+		fmt.Fprintf(out, "    cannot be fixed automatically: %s\n", oneLine(finding.Fix.Refused))
 	}
 	if f.fixed[finding.Rule] && finding.Advice == "" {
 		return
 	}
 	f.fixed[finding.Rule] = f.fixed[finding.Rule] || finding.Advice == ""
-	lead, fix := "fix: ", f.rules.fix(finding)
+	lead, fix := "fix: ", printable(f.rules.fix(finding))
 	if f.style.width > 0 {
 		fix = Fill(fix, min(f.style.width, excerptWidth)-len("    ")-len(lead))
 	}
@@ -108,8 +108,8 @@ func put(out *bytes.Buffer, texts ...string) {
 func (f *Findings) disagreements(out *bytes.Buffer, skips []verdict.Skip) {
 	for _, skip := range skips {
 		if skip.Reason.Disagrees() {
-			at := fmt.Sprintf("%s:%d:%d:", skip.File, skip.Line, skip.Column)
-			fmt.Fprintf(out, "%s %s %s\n", f.style.strong(at), skip.Message, f.style.faint("["+string(skip.Reason)+"]"))
+			at := fmt.Sprintf("%s:%d:%d:", oneLine(skip.File), skip.Line, skip.Column)
+			fmt.Fprintf(out, "%s %s %s\n", f.style.strong(at), oneLine(skip.Message), f.style.faint("["+string(skip.Reason)+"]"))
 		}
 	}
 }
@@ -155,7 +155,7 @@ func (f *Findings) Flush() error {
 		if others := len(objects) - 1; others > 0 {
 			which += " and " + Count(others, "other")
 		}
-		fmt.Fprintf(&out, "Mesh rules did not run for %s (%s) %s\n", which, why, f.style.faint("["+string(verdict.NotInMesh)+"]"))
+		fmt.Fprintf(&out, "Mesh rules did not run for %s (%s) %s\n", oneLine(which), oneLine(why), f.style.faint("["+string(verdict.NotInMesh)+"]"))
 	}
 	fmt.Fprintln(&out, f.style.strong(f.summary.sentence(f.summary.found())))
 	_, err := out.WriteTo(f.to)

@@ -40,7 +40,7 @@ func (g *GitHub) Write(file File) error {
 	}
 	for i := range file.Unread {
 		item, level := &file.Unread[i], map[bool]string{false: "notice", true: "error"}[file.UnreadFails]
-		fmt.Fprintf(&out, "::%s file=%s,line=%d,title=%s::%s\n", level, gitHubProperty.Replace(item.File), max(item.Line, 1), unreadRule, gitHubText.Replace(item.Text()))
+		fmt.Fprintf(&out, "::%s file=%s,line=%d,title=%s::%s\n", level, printable(gitHubProperty.Replace(item.File)), max(item.Line, 1), unreadRule, printable(gitHubText.Replace(item.Text())))
 	}
 	_, err := out.WriteTo(g.to)
 	return err
@@ -52,7 +52,7 @@ func (g *GitHub) finding(out *bytes.Buffer, finding *verdict.Finding) {
 		text += "\nfix: " + fix
 	}
 	fmt.Fprintf(out, "::%s file=%s,line=%d,col=%d,title=%s::%s\n", gitHubLevels[finding.Severity],
-		gitHubProperty.Replace(finding.File), finding.Line, finding.Column, gitHubProperty.Replace(finding.Rule), gitHubText.Replace(text))
+		printable(gitHubProperty.Replace(finding.File)), finding.Line, finding.Column, gitHubProperty.Replace(finding.Rule), printable(gitHubText.Replace(text)))
 }
 
 // Flush does nothing; GitHub summarizes the annotations itself.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"unicode"
 
 	"github.com/jstemmer/go-junit-report/v2/junit"
 
@@ -101,16 +100,6 @@ func (j *JUnit) object(suite *junit.Testsuite, object *Object) {
 		test.SystemOut = &junit.Output{Data: printable(output.String())}
 	}
 	suite.AddTestcase(test)
-}
-
-// printable replaces characters that are invalid in XML.
-func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if r != '\n' && unicode.IsControl(r) || r == 0xFFFE || r == 0xFFFF {
-			return unicode.ReplacementChar
-		}
-		return r
-	}, text)
 }
 
 // Flush ends the document.

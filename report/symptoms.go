@@ -28,7 +28,7 @@ func NewSymptoms(to io.Writer, style Style) *Symptoms {
 // with its fix, or several with commands to distinguish them. Explanations are printed only once.
 func (s *Symptoms) Write(seen *diagnosis.Symptom) error {
 	var out bytes.Buffer
-	at := fmt.Sprintf("%s:%d", seen.FirstLog, seen.First.Number)
+	at := fmt.Sprintf("%s:%d", oneLine(seen.FirstLog), seen.First.Number)
 	fmt.Fprintf(&out, "%s %s\n", s.style.strong(at+":"), excerpt(seen))
 	meaning := seen.Sign.Meaning
 	if before, explained := s.explained[meaning]; explained {
@@ -43,7 +43,7 @@ func (s *Symptoms) Write(seen *diagnosis.Symptom) error {
 
 // WriteACL prints the command that would have allowed a denied request.
 func (s *Symptoms) WriteACL(log string, line int, command string) error {
-	_, err := fmt.Fprintf(s.to, "%s request denied; to allow it, run:\n    %s\n", s.style.strong(fmt.Sprintf("%s:%d:", log, line)), command)
+	_, err := fmt.Fprintf(s.to, "%s request denied; to allow it, run:\n    %s\n", s.style.strong(fmt.Sprintf("%s:%d:", oneLine(log), line)), command)
 	return err
 }
 
@@ -134,7 +134,7 @@ func (s *Symptoms) Flush(symptoms []*diagnosis.Symptom, lines int) error {
 	for _, seen := range symptoms {
 		if seen.Count > 1 {
 			fmt.Fprintf(&out, "%s %d occurrences, last seen here: %s\n",
-				s.style.strong(fmt.Sprintf("%s:%d:", seen.LastLog, seen.Last.Number)), seen.Count, seen.Sign.Text)
+				s.style.strong(fmt.Sprintf("%s:%d:", oneLine(seen.LastLog), seen.Last.Number)), seen.Count, seen.Sign.Text)
 		}
 		if seen.MoreACLs {
 			out.WriteString("    More requests were denied than commands are shown; run sluice acl learn on the log for all of their ACLs.\n")
