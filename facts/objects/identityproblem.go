@@ -53,8 +53,8 @@ type IdentityProblem struct {
 	Kind, Impact   string
 	Detail, Remedy string
 	At             facts.Place
-	// Cause identifies the problem in a baseline. It can be empty if Detail has nothing incidental,
-	// such as a version or an example.
+	// Cause identifies the problem in a baseline, by codes and names that survive a change of wording.
+	// Detail stands in if it is empty.
 	Cause string
 	// Mode is the node's data plane mode. Empty means unknown.
 	Mode mesh.Mode

@@ -3,6 +3,7 @@
 package about
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -70,6 +71,19 @@ func Message(message, apiVersion string) string {
 }
 
 var listIndex = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\[\d+\]`) })
+
+// Skip identifies a mutator's skip by its reason code and the ports in its message, whatever the wording.
+func Skip(reason verdict.Code, message string) string {
+	parts := []string{string(cmp.Or(reason, "skipped"))}
+	for _, found := range portForm().FindAllStringSubmatch(message, -1) {
+		parts = append(parts, found[1])
+	}
+	slices.Sort(parts[1:])
+	return strings.Join(slices.Compact(parts), " ")
+}
+
+// portForm matches "port 9092" and a listener such as CLIENTS:9092.
+var portForm = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?:\bports? |\b[A-Z][A-Z0-9_]*:)(\d+)\b`) })
 
 // Values returns an Item for each value of a fact.
 func Values(fact string, values []string) []Item {

@@ -157,6 +157,7 @@ func (b *Baseline) add(f *verdict.Finding) error {
 		return fmt.Errorf("has an invalid about field: %w", err)
 	}
 	for _, item := range items {
+		reword(f.Rule, item)
 		key := keyOf(f, item)
 		if b.levels[key] == nil {
 			b.items[key.scope] = append(b.items[key.scope], keyedItem{key, item})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
@@ -37,14 +38,15 @@ func (c *Checker) checkAmbientClients(ctx context.Context, w *workload.Workload,
 				add(waypoint.Namespace+"/"+waypoint.Name, waypoint.Label, certain, waypointProblem(waypoint))
 			}
 		}
-		obstacles := []*ambientpath.Obstacle{path.Filter}
-		if path.Tunnel != nil && path.Tunnel.Certain {
-			obstacles = append(obstacles, path.Tunnel)
-		}
-		for _, obstacle := range obstacles {
+		reject := func(cause string, obstacle *ambientpath.Obstacle) {
 			if problem, matters := c.rejection(ctx, obstacle); matters {
+				problem.Cause = cause
 				add(obstacle.Because, obstacle.At, obstacle.Certain, problem)
 			}
+		}
+		reject("filter", path.Filter)
+		if path.Tunnel != nil && path.Tunnel.Certain {
+			reject("tunnel", path.Tunnel)
 		}
 	}
 }
@@ -68,6 +70,7 @@ func waypointProblem(waypoint *ambientpath.Waypoint) objects.IdentityProblem {
 	problem := objects.IdentityProblem{
 		Kind: objects.IdentityWaypoint, Detail: waypoint.Describe() + ", so the brokers see its service account instead of the client's",
 		Remedy: "Label the brokers' Services with " + mesh.UseWaypointLabel + ": none.",
+		Cause:  strings.TrimSpace(waypoint.Namespace + "/" + waypoint.Name + " " + waypoint.Service),
 	}
 	if waypoint.Service == "" || waypoint.Gateway.Root.At("metadata", "labels", mesh.WaypointForLabel).Text() == "all" {
 		problem.Remedy = "Label the brokers' Services and pod template with " + mesh.UseWaypointLabel + ": none."
@@ -86,7 +89,7 @@ func (c *Checker) rejection(ctx context.Context, obstacle *ambientpath.Obstacle)
 	}
 	return objects.IdentityProblem{
 		Kind: objects.IdentityAmbientRejected, Detail: fmt.Sprintf("ambient clients, such as those in namespace %s, %s rejected: %s", namespace, verb, obstacle.Because),
-		Remedy: sentence(obstacle.Fix), Cause: obstacle.Because,
+		Remedy: sentence(obstacle.Fix),
 	}, namespace != ""
 }
 

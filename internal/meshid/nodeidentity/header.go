@@ -94,7 +94,7 @@ func (r *Report) addDoubts(w *workload.Workload, at script.Place, doubts []*prox
 			continue
 		}
 		problem := objects.IdentityProblem{
-			Kind: objects.IdentitySkipped, Impact: objects.ImpactPossible,
+			Kind: objects.IdentitySkipped, Impact: objects.ImpactPossible, Cause: "header-unknown",
 			Detail: "whether the identity header reaches the node is unknown, and without it the node rejects every client: " + doubt.Because,
 		}
 		if doubt.Certainty == proxyheader.Unread {

@@ -1,11 +1,13 @@
 package nodeidentity
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -40,6 +42,7 @@ func (r *Report) addLoss(n *node, siblings []*workload.Workload) (found bool) {
 	problem := objects.IdentityProblem{Kind: objects.IdentityLost, Impact: objects.ImpactPossible, Detail: what + ": " + describeCauses(causes), Remedy: remedy(causes[0].Reason)}
 	byPort := func(a, b broker.Listener) int { return a.Port - b.Port }
 	problem.Cause = strings.TrimSpace(fmt.Sprintf("%s %s", causes[0].Reason, broker.Describe(slices.SortedFunc(slices.Values(lost), byPort)...)))
+	problem.Cause = cmp.Or(problem.Cause, "lost")
 	switch {
 	case n.request.LossAllowed:
 		problem.Detail += "; " + mutators.AllowIdentityLossAnnotation + " admits it anyway"
@@ -141,7 +144,7 @@ func (r *Report) addSkips(n *node) {
 		r.addSkip(n.Workload, n.explanation()[0], false)
 	case n.unconfigured && len(Ports(n.Pod)) == 0:
 		r.add(n.Workload, n.annotationPlace(), objects.IdentityProblem{
-			Kind: objects.IdentitySkipped, Impact: objects.ImpactUnchecked,
+			Kind: objects.IdentitySkipped, Impact: objects.ImpactUnchecked, Cause: "no-settings",
 			Detail: "mesh identity is requested, but whether the node gets it is unknown: the settings have no identity.ports",
 			Remedy: "Pass the webhook's settings with --settings.",
 		})
@@ -150,7 +153,7 @@ func (r *Report) addSkips(n *node) {
 
 func (r *Report) addSkip(w *workload.Workload, cause mutators.Skip, wholeNode bool) {
 	problem := objects.IdentityProblem{
-		Kind: objects.IdentitySkipped, Impact: objects.ImpactPossible, Remedy: remedy(cause.Reason),
+		Kind: objects.IdentitySkipped, Impact: objects.ImpactPossible, Remedy: remedy(cause.Reason), Cause: about.Skip(cause.Reason, cause.Message),
 		Detail: "mesh identity was requested but skipped: " + describeCauses([]mutators.Skip{cause}),
 	}
 	if cause.Reason == verdict.PrincipalTrustDomain {
@@ -168,7 +171,7 @@ func (r *Report) addFailedLookup(n *node, complete bool) {
 		return
 	}
 	r.add(n.Workload, n.annotationPlace(), objects.IdentityProblem{
-		Kind: objects.IdentityLost, Impact: objects.ImpactPossible,
+		Kind: objects.IdentityLost, Impact: objects.ImpactPossible, Cause: "pods-unknown",
 		Detail: "whether the node loses mesh identity is unknown: the pods of namespace " + n.Object.Namespace + " could not be listed",
 		Remedy: "Check that the webhook may list pods, and that the API server responds.",
 	})

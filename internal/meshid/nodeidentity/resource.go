@@ -48,7 +48,7 @@ func (c *Checker) addMissingSidecar(ctx context.Context, resource *workload.Work
 		}
 		problem := objects.IdentityProblem{
 			Kind: objects.IdentityLost, Impact: objects.ImpactOutage, Remedy: remedy(n.causes[0].Reason),
-			Detail: needsSidecar + ": " + describeCauses(n.causes),
+			Detail: needsSidecar + ": " + describeCauses(n.causes), Cause: string(n.causes[0].Reason),
 		}
 		if n.request.LossAllowed {
 			problem.Impact = objects.ImpactPossible

@@ -34,6 +34,7 @@ func (c *Checker) checkSuperUsers(ctx context.Context, n *node, running []*workl
 			report.add(n.Workload, script.At(topology.ServiceAccountField(n.Pod)), objects.IdentityProblem{
 				Kind: objects.IdentitySuperUser, Impact: c.denialImpact(ctx, server, principal),
 				Detail: fmt.Sprintf("%s is not in super.users of %s, so %s is denied CLUSTER_ACTION", principal, server.ownerName(), client.ownerName()),
+				Cause:  principal + ", " + server.ownerName() + ", " + client.ownerName(),
 			})
 			return
 		}

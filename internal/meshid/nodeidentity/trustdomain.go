@@ -25,7 +25,7 @@ func (c *Checker) compareTrustDomains(ctx context.Context, w *workload.Workload,
 		return
 	}
 	report.add(w, at, objects.IdentityProblem{
-		Kind: objects.IdentityTrustDomain, Impact: objects.ImpactOutage,
+		Kind: objects.IdentityTrustDomain, Impact: objects.ImpactOutage, Cause: trusted + " " + domain,
 		Detail: fmt.Sprintf("%s is %s, but the mesh's trust domain is %s: with this config the broker rejects every client in the mesh", identity.TrustDomainsProperty, trusted, domain),
 	})
 }
