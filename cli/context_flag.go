@@ -15,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/export"
 	"github.com/sluice-dev/sluice/internal/kube"
 )
 
@@ -110,16 +111,13 @@ func readClusterState(ctx context.Context, a *app.App, selected kube.Cluster) er
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	// Flags such as --assume-ambient apply to the export later, as they do to a file.
-	state, _, err := (&cluster.ConnectionFlags{Cluster: selected}).Look(ctx, &app.App{Stderr: a.Stderr, Colours: a.Colours})
+	state, settings, err := (&cluster.ConnectionFlags{Cluster: selected}).Look(ctx, &app.App{Stderr: a.Stderr, Colours: a.Colours})
 	if err != nil {
 		return err
 	}
-	var export bytes.Buffer
-	omitted, err := state.ExportAllowed(ctx, &export)
-	for _, warning := range omitted {
-		a.Warn(warning)
-	}
+	var text bytes.Buffer
+	err = export.Write(ctx, a, selected, state, settings, &text)
 	name := "kubeconfig context " + selected.Context
-	a.ContextFiles, a.ContextRead[name] = append(a.ContextFiles, name), document.NewFile(name, export.Bytes())
+	a.ContextFiles, a.ContextRead[name] = append(a.ContextFiles, name), document.NewFile(name, text.Bytes())
 	return err
 }

@@ -43,7 +43,7 @@ var ConnectionKinds = append([]Kind{
 // ClusterScoped reports whether objects of the kind have no namespace. They are looked up with an
 // empty one.
 func (k Kind) ClusterScoped() bool {
-	return slices.Contains([]Kind{NamespaceKind, CiliumClusterPolicy, CalicoClusterPolicy, CalicoCRDGlobalPolicy, AdminPolicy, BaselineAdminPolicy, ClusterPolicy}, k)
+	return slices.Contains([]Kind{NamespaceKind, runningServers, CiliumClusterPolicy, CalicoClusterPolicy, CalicoCRDGlobalPolicy, AdminPolicy, BaselineAdminPolicy, ClusterPolicy}, k)
 }
 
 // Selectable reports whether label selectors on a connection's path can match objects of the kind, so

@@ -13,6 +13,9 @@ import (
 // the kinds whose objects are all in the export, and those that are omitted for lack of permission.
 var ContextExport = Kind{"sluice.dev", "ContextExport"}
 
+// runningServers is the kind of the last document in an export, which internal/model/running writes and reads.
+var runningServers = Kind{ContextExport.Group, "RunningServers"}
+
 // ExportedKinds returns the kinds that an export holds in addition to namespaces and the mesh config.
 func ExportedKinds() []Kind {
 	return append([]Kind{DestinationRule, EnvoyFilter, LimitRange, PeerAuthentication, PodDisruptionBudget, Service, ServiceAccount, Sidecar}, ConnectionKinds...)

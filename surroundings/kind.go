@@ -61,7 +61,7 @@ var (
 	manifestOnlyKinds = []Kind{
 		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, Role, ServiceAccount, ServiceEntry, StatefulSet,
 		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podInfo.kind,
-		ConfigMapKind, ContextExport, Secret, {Role.Group, "RoleBinding"}, {"kafka.jikkou.io", "KafkaPrincipalRole"},
+		ConfigMapKind, ContextExport, runningServers, Secret, {Role.Group, "RoleBinding"}, {"kafka.jikkou.io", "KafkaPrincipalRole"},
 	}
 )
 

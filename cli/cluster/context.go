@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/cli/export"
 )
 
 func contextCommand(a *app.App) *cobra.Command {
@@ -33,6 +34,10 @@ network policies, Gateway API routes, Services, PodDisruptionBudgets,
 LimitRanges, and service account names. Only the annotations that Istio and
 Sluice read are kept, and Secrets are never read.
 
+The export also records whether the running Kafka and ZooKeeper pods are in the
+mesh, with their workloads' names and their labels. "sluice companions" needs
+that, because a namespace's label only applies to new pods.
+
 A kind that you may not list is omitted with a warning. The export records this,
 and results that depend on the kind are unknown.
 
@@ -44,15 +49,11 @@ webhook in the cluster.`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
-			cluster, _, err := l.Look(ctx, a)
+			cluster, settings, err := l.Look(ctx, a)
 			if err != nil {
 				return err
 			}
-			omitted, err := cluster.ExportAllowed(ctx, a.Stdout)
-			for _, warning := range omitted {
-				a.Warn(warning)
-			}
-			return err
+			return export.Write(ctx, a, l.Cluster, cluster, settings, a.Stdout)
 		}),
 	}
 	app.Choose(command, new(string), "output", "o", "output format: `yaml`", "yaml")

@@ -9,4 +9,5 @@
 //   - strimzi and koperator derive them from the resources of those operators.
 //   - operator finds that model and the broker config for any operator's resource, and knows how to
 //     make the operator restart its pods.
+//   - running records in a context export whether the running servers are in the mesh.
 package model

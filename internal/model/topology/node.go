@@ -30,6 +30,18 @@ func NodeOf(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 	if w == nil || !slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Role.ServesKafka() }) {
 		return nil
 	}
+	n := nameOnly(w)
+	for _, process := range w.Processes {
+		if process.Role.ServesKafka() {
+			n.controller = n.controller || process.Controller
+			n.readQuorum(ctx, process, Origin{Namespace: w.Object.Namespace, Pod: w.Pod}, state)
+		}
+	}
+	return n
+}
+
+// nameOnly returns a Node with what a name can lead to.
+func nameOnly(w *workload.Workload) *Node {
 	n := &Node{
 		owner:  w.Object,
 		name:   w.Object.Name,
@@ -41,12 +53,6 @@ func NodeOf(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 		n.owner.Namespace = w.Object.Namespace
 	}
 	n.owner.APIVersion = ""
-	for _, process := range w.Processes {
-		if process.Role.ServesKafka() {
-			n.controller = n.controller || process.Controller
-			n.readQuorum(ctx, process, Origin{Namespace: w.Object.Namespace, Pod: w.Pod}, state)
-		}
-	}
 	return n
 }
 
@@ -94,9 +100,14 @@ func (n *Node) SameCluster(other *Node) mesh.Answer {
 
 // names reports whether the node's quorum includes a controller.
 func (n *Node) names(controller *Node) bool {
-	return controller.controller && slices.ContainsFunc(n.quorum, func(one member) bool {
-		return len(one.targets) > 0 && one.targets[0].leadsTo(controller)
-	})
+	return controller.controller && n.hasInQuorum(controller)
+}
+
+// Uses reports whether the node is known to name the pods of a ZooKeeper workload.
+func (n *Node) Uses(zooKeeper *workload.Workload) bool { return n.hasInQuorum(nameOnly(zooKeeper)) }
+
+func (n *Node) hasInQuorum(server *Node) bool {
+	return slices.ContainsFunc(n.quorum, func(one member) bool { return len(one.targets) > 0 && one.targets[0].leadsTo(server) })
 }
 
 // either returns yes if one answer is yes, and no if both are.
