@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/operator"
@@ -99,8 +100,9 @@ type generator struct {
 	omitted map[Omission]bool
 	// hasAmbient caches whether the pods or any workload in the manifests are in ambient mode.
 	hasAmbient mesh.Answer
-	// running holds the result of runningPods.
-	running []*links.Client
+	// running holds the result of findRunning. runningKnown is false if the pods may run without being in it.
+	running      []*runningPod
+	runningKnown bool
 	// advertised returns the address that each broker advertises on a port. brokerServices caches
 	// what they resolve to.
 	advertised     func(context.Context, *pods.Port) []string
@@ -126,11 +128,11 @@ func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
 		}
 		return s.Companions
 	}
-	s.running = s.runningPods()
+	s.findRunning(ctx)
 	s.outside = s.exposure()
 	s.service(ctx)
 	s.acrossNetworks(ctx)
-	if s.awaitsRestart(s.ownsPod) {
+	if s.awaitsRestart(ctx, s.ownsPod, func(*runningPod) bool { return false }) {
 		return s.Companions
 	}
 	if !s.inRootNamespace(ctx) {
@@ -142,6 +144,7 @@ func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
 	}
 	s.externalAccess(ctx)
 	s.services()
+	s.warnOfRunning(&s.Companions)
 	return s.Companions
 }
 
@@ -207,9 +210,7 @@ func (s *generator) selectPods() {
 	}
 }
 
-func (s *generator) serves() bool {
-	return slices.ContainsFunc(s.workload.Processes, func(p *workload.Process) bool { return p.Role.Serves() })
-}
+func (s *generator) serves() bool { return s.runs(catalogue.Role.Serves) }
 
 // applicable reports whether the workload gets the companions of Kafka and ZooKeeper.
 func (s *generator) applicable() bool {

@@ -69,8 +69,9 @@ func (a withClients) Clients() []*links.Client { return slices.Concat(a.own, a.I
 // Groups can have different templates, so an object is only generated if it suits all of them.
 func (c *operatedGenerator) companions(ctx context.Context) (all Companions) {
 	own, uncertainty := c.ownClients(ctx)
+	var s *generator
 	for i, g := range c.Of(c.component) {
-		s := c.generatorFor(ctx, g, own)
+		s = c.generatorFor(ctx, g, own)
 		if c.applies(ctx, s, g) {
 			c.policies(ctx, s, uncertainty)
 			s.services()
@@ -90,6 +91,9 @@ func (c *operatedGenerator) companions(ctx context.Context) (all Companions) {
 			}
 		}
 	}
+	if s != nil {
+		s.warnOfRunning(&all)
+	}
 	return all
 }
 
@@ -102,7 +106,8 @@ func (c *operatedGenerator) generatorFor(ctx context.Context, g *operated.Group,
 	self := links.NewAsking(ctx, &links.End{Object: object}, strings.Join(operator.Config(w.Root).SuperUsers(), " "), c.inputs)
 	s := &generator{workload: w, inputs: withClients{c.inputs, append(slices.Clone(own), self)}, labels: c.model.Selector(c.component)}
 	s.administrators, s.operator = administratorsOf(c.inputs, object.Namespace), c.Terms.Product
-	s.running, s.advertised = s.runningPods(), c.advertised
+	s.advertised = c.advertised
+	s.findRunning(ctx)
 
 	all := operated.AllPorts(c.model, c.component)
 	ports := make([]pods.Port, len(all))
@@ -153,7 +158,32 @@ func (c *operatedGenerator) applies(ctx context.Context, s *generator, g *operat
 		s.omit(verdict.CompanionMeshUnknown, s.workload.Root, "mesh objects skipped: %s", why)
 		return false
 	}
-	return s.inMesh(ctx) && !s.awaitsRestart(func(pod *links.Client) bool { return c.model.HasPod(g, pod.Object.Name) })
+	// The objects select all pods of the component, so one that no group accounts for must suit each group.
+	owns := func(pod *runningPod) bool {
+		own := c.groupOf(pod)
+		return s.selects(pod) && (own == nil || own == g)
+	}
+	// Strimzi restarts ZooKeeper before the Kafka nodes that use it.
+	isNode := func(pod *runningPod) bool {
+		own := c.groupOf(pod)
+		return pod.Owner.Namespace == s.namespace() && surroundings.HasLabels(pod.Labels, c.model.Selector(operated.Node)) &&
+			(own == nil || operatornet.End(ctx, c.model, own, c.inputs).Proxy.Mode() != pod.Mode)
+	}
+	return s.inMesh(ctx) && !s.awaitsRestart(ctx, owns, isNode)
+}
+
+// groupOf returns the group that a running pod's labels assign it to, or nil. Its name does not: that
+// depends on the operator's version and the node's roles.
+func (c *operatedGenerator) groupOf(pod *runningPod) *operated.Group {
+	adopted := c.model.Adopt(surroundings.Object{}, pod.proxy.Pod, pod.Owner.Namespace)
+	if adopted == nil {
+		return nil
+	}
+	groups := c.Of(adopted.Component)
+	if at := slices.IndexFunc(groups, func(g *operated.Group) bool { return len(groups) == 1 || g.Pool == adopted.Pool }); at >= 0 {
+		return groups[at]
+	}
+	return nil
 }
 
 // advertised returns the address that each broker of the cluster advertises on a port.

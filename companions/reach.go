@@ -134,8 +134,8 @@ func (s *generator) waypointObstacle(ctx context.Context, port *pods.Port) (reas
 		all = append(all, mesh.ServiceWaypoint(ctx, s.inputs, service, s.namespace()))
 	}
 	for _, pod := range s.running {
-		if pod.Proxy.Mode() == mesh.AmbientMode {
-			all = append(all, mesh.PodWaypoint(ctx, s.inputs, pod.Pod, s.namespace()))
+		if pod.Mode == mesh.AmbientMode && s.selects(pod) {
+			all = append(all, mesh.PodWaypoint(ctx, s.inputs, pod.proxy.Pod, s.namespace()))
 		}
 	}
 	for _, waypoint := range all {

@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/model/running"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -47,11 +48,16 @@ func (n *Network) missingRules(ctx context.Context, from *Member, to Address, c 
 		return nil
 	}
 	var made []surroundings.Object
+	servers, _ := running.Read(ctx, n.state)
 	for _, service := range c.Unruled {
 		rules, _ := n.state.Objects(ctx, surroundings.DestinationRule, service.Namespace)
 		taken := slices.ContainsFunc(rules, func(rule surroundings.Object) bool { return rule.Root.At("metadata", "name").Text() == service.Name })
 		proxied := slices.ContainsFunc(n.servers, func(server *links.Server) bool {
 			return server.Proxy.Answer != mesh.No && server.Object.Namespace == service.Namespace && surroundings.Serves(service.Service, server.Pod.At("metadata", "labels"))
+		})
+		// After a namespace has lost its label, the running servers keep their sidecars.
+		proxied = proxied || slices.ContainsFunc(servers, func(pods running.Pods) bool {
+			return pods.Mode == mesh.SidecarMode && pods.Owner.Namespace == service.Namespace && surroundings.Serves(service.Service, pods.Labels)
 		})
 		if taken || proxied {
 			return nil

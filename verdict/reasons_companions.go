@@ -237,9 +237,10 @@ var companionReasons = []Reason{
 		Code: CompanionRestart, Outcome: OutcomeCompanion,
 		Title: "The running pods differ from their template",
 		Why: "Istio objects take effect at once, but a pod gets or loses its sidecar, and starts to accept HBONE, only when it is " +
-			"created. The manifests include a running pod that is in another mode than its template, or whose sidecar does not accept " +
-			"HBONE from an ambient client. Objects that suit the template could cut off that pod's clients, so they are not generated.",
-		Do: "Restart the pods, export them again, and run sluice companions again.",
+			"created. The context export or the manifests show a running server of the cluster that is in another mode than the template, " +
+			"or whose sidecar does not accept HBONE from an ambient client. Objects that suit the template could cut off that pod or its " +
+			"clients, so they are not generated.",
+		Do: "Restart the pods with sluice restart, run sluice context export again, and then sluice companions.",
 	},
 	{
 		Code: CompanionNoTunnel, Outcome: OutcomeCompanion,
@@ -346,6 +347,15 @@ var companionReasons = []Reason{
 			"there, and applies an AuthorizationPolicy or EnvoyFilter to matching pods in all namespaces, which could block " +
 			"the nodes of other Kafka clusters.",
 		Do: "Run Kafka and ZooKeeper in a dedicated namespace.",
+	},
+	{
+		Code: "companions/running-unknown", Outcome: OutcomeCompanion,
+		Title: "It is unknown whether running servers are in the mesh",
+		Why: "A namespace's label only gives new pods a sidecar. ISTIO_MUTUAL, STRICT and policies on identities take effect at once, and " +
+			"cut off servers that have none yet. The objects were generated for the template, because the input does not show the running " +
+			"pods: it has no context export, one from Sluice 0.3 or earlier, or one made without permission to list pods.",
+		Do: "For a new cluster, no action is needed. Otherwise pass the output of sluice context export with --context-file, or check that " +
+			"every server is in the mesh before you apply the objects.",
 	},
 	{
 		Code: CompanionService, Outcome: OutcomeCompanion,

@@ -162,7 +162,7 @@ func (m *Model) Replicas(g *operated.Group, running []workload.Replica) (all []w
 	return all
 }
 
-// HasPod implements operated.Model. Kubernetes appends a random suffix to the name of a node's pod.
+// HasPod implements operated.Model. A node has the hostname NAME-ID, whatever its roles.
 func (m *Model) HasPod(g *operated.Group, name string) bool {
 	if g.Component != operated.Node {
 		return strings.HasPrefix(name, g.Workload.Name+"-")

@@ -29,7 +29,8 @@ type podModel interface {
 	Ports(*Group) []Port
 	// Replicas returns the pods of a group, or nil if they are unknown. running holds them if they run.
 	Replicas(g *Group, running []workload.Replica) []workload.Replica
-	// HasPod reports whether a pod of that name can belong to the group.
+	// HasPod reports whether a pod name in a DNS name or a selector can refer to the group. For a running
+	// pod, use Adopt.
 	HasPod(g *Group, name string) bool
 	// Advertised returns the HOST:PORT that a pod advertises on a port, or "" if that is unknown. Parts
 	// that the cluster assigns are placeholders. A nil pod stands for the first of the group.
