@@ -56,6 +56,9 @@ var (
 	// addressForm matches HOST:PORT in URLs, lists and properties. A ZooKeeper server's entry has a
 	// second port, for leader election.
 	addressForm = regexp.MustCompile(`([A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?\.?):([0-9]{2,5})\b(?::([0-9]{3,5})\b)?`)
+	// computedLabel matches the part of a hostname that a shell or template fills in, with the rest of
+	// its label: $HOSTNAME, kafka-$i, or the -0 of ${NAME}-0.
+	computedLabel = regexp.MustCompile(`\$\w[\w-]*|[})` + "`" + `][-0-9][\w-]*`)
 	// identityForm captures the service account of a SPIFFE ID.
 	identityForm = regexp.MustCompile(`spiffe://[^/\s"']+/(ns/[a-z0-9-]+/sa/[a-z0-9.-]+)`)
 	// loginForm captures the username in a client's JAAS configuration, unless it comes from a
@@ -116,7 +119,7 @@ func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, sta
 	// A row shows the first address of a Service port, so a script's "${POD}.SERVICE" comes last.
 	for _, scripted := range []bool{false, true} {
 		for _, text := range config.Texts {
-			if strings.Contains(text.Value, "}.") == scripted {
+			if isScripted(text.Value) == scripted {
 				c.read(ctx, text.Value, Usage{Container: text.Container}, state)
 			}
 		}
@@ -128,6 +131,11 @@ func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, sta
 		c.AddUnresolved(setting)
 	}
 	c.configMaps = config.ConfigMaps
+}
+
+// isScripted reports whether a text may have a hostname whose first label is computed.
+func isScripted(text string) bool {
+	return strings.Contains(text, "}.") || strings.Contains(text, "$") && computedLabel.MatchString(text)
 }
 
 func usageOf(found *clientconfig.Bootstrap) Usage {
@@ -156,16 +164,33 @@ func (c *Client) read(ctx context.Context, text string, usage Usage, state surro
 		if !mayHavePort(line) {
 			continue
 		}
-		for _, found := range addressForm.FindAllStringSubmatch(line, maxAddresses) {
-			for _, number := range found[2:] {
-				if port, err := strconv.ParseUint(number, 10, 16); err == nil {
-					c.add(ctx, Address{found[1], int(port)}, usage, state)
-				}
-			}
+		if strings.ContainsAny(line, "$})`") {
+			line = computedLabel.ReplaceAllString(line, computed)
 		}
+		c.readLine(ctx, line, usage, state)
 	}
 	c.Accounts = appendMatches(c.Accounts, identityForm, "spiffe://", text)
 	c.Logins = appendMatches(c.Logins, loginForm, "LoginModule", text)
+}
+
+// computed replaces a computedLabel. What remains of $HOSTNAME.SERVICE:PORT is the Service.
+const computed = "\x00"
+
+func (c *Client) readLine(ctx context.Context, line string, usage Usage, state surroundings.Surroundings) {
+	serves := slices.ContainsFunc(c.Processes, func(p *workload.Process) bool { return p.Role.Serves() })
+	for _, at := range addressForm.FindAllStringIndex(line, maxAddresses) {
+		host, numbers, _ := strings.Cut(line[at[0]:at[1]], ":")
+		for number := range strings.SplitSeq(numbers, ":") {
+			switch port, err := strconv.ParseUint(number, 10, 16); {
+			case err != nil:
+			case serves && strings.HasSuffix(line[:at[0]], computed+"."):
+				// A server computes its own name to advertise it. Policies must still let its peers in.
+				c.addTargets(ctx, Address{host, int(port)}, state)
+			default:
+				c.add(ctx, Address{host, int(port)}, usage, state)
+			}
+		}
+	}
 }
 
 // mayHavePort reports whether a digit follows a colon.
@@ -201,15 +226,19 @@ func (c *Client) add(ctx context.Context, to Address, usage Usage, state surroun
 	if len(c.Dials) < maxAddresses {
 		c.Dials, c.usages[to] = append(c.Dials, to), usage
 	}
+	c.addTargets(ctx, to, state)
+	if usage.Protocol != OtherProtocol {
+		c.addHost(ctx, to.Host, state)
+	}
+}
+
+func (c *Client) addTargets(ctx context.Context, to Address, state surroundings.Surroundings) {
 	port, resolution := strconv.Itoa(to.Port), topology.Resolve(ctx, state, c.origin(), to.Host)
 	for _, host := range resolution.Services {
 		c.targets[targetOf(host.Namespace, host.Name, port)] = true
 	}
 	for _, host := range resolution.Missing {
 		c.unresolved[targetOf(host.Namespace, host.Name, port)] = true
-	}
-	if usage.Protocol != OtherProtocol {
-		c.addHost(ctx, to.Host, state)
 	}
 }
 

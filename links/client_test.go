@@ -51,3 +51,25 @@ func TestClientConfigGivesAddressesAndSecurity(t *testing.T) {
 		}
 	}
 }
+
+func TestVariablesInScriptsAreNotHostnames(t *testing.T) {
+	for script, want := range map[string]string{
+		"echo $HOSTNAME.peers.data:9092":              "[{peers.data 9092}]",
+		"echo ${HOSTNAME}.peers.data:9092":            "[{peers.data 9092}]",
+		"echo $MY_POD_NAME.peers:9092":                "[{peers 9092}]",
+		"for i in 0 1; do echo log-$i.peers:93; done": "[{peers 93}]",
+		"echo ${SET}-0.peers:9092 $(cat n)-1.zk:2181": "[{peers 9092} {zk 2181}]",
+		"echo $HOST:9092 $1:2181":                     "[]",
+		"echo $A log-0.peers:9092 $(nc zk:2181)":      "[{log-0.peers 9092} {zk 2181}]",
+	} {
+		root, err := document.ReadText(fmt.Sprintf("{apiVersion: v1, kind: Pod, metadata: {name: app}, spec: {containers: [{name: app, command: [sh, -c, %q]}]}}", script))
+		if err != nil {
+			t.Fatal(err)
+		}
+		state := surroundings.None{}
+		client := links.NewClient(t.Context(), links.NewEnd(t.Context(), surroundings.Object{Root: root}, "web", state), nil, state)
+		if got := fmt.Sprint(client.Dials); got != want {
+			t.Errorf("%s: got %s, want %s", script, got, want)
+		}
+	}
+}
