@@ -74,7 +74,8 @@ func (r *Result) chooseUser(pod *corev1.Pod, name string) *corev1.Container {
 	}
 	user, group := idsOf(pod, &all[at])
 	r.User, r.Group = *cmp.Or(user, new(imageUser)), *cmp.Or(group, new(imageUser))
-	if user == nil || group == nil {
+	hasSidecar := named(mesh.SidecarName) >= 0 // ztunnel captures the traffic of every user
+	if hasSidecar && (user == nil || group == nil) {
 		what := map[bool]string{true: "user", false: "group"}[user == nil]
 		r.Assumptions = append(r.Assumptions, fmt.Sprintf("the image of container %s does not run as %s 1337, which bypasses the sidecar; the pod does not state its %[2]s", all[at].Name, what))
 	}

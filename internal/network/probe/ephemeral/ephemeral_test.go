@@ -33,7 +33,8 @@ func TestProbeRunsAsTheClientsUser(t *testing.T) {
 		{`spec: {securityContext: {runAsUser: 5, runAsGroup: 6}, containers: [{name: app, securityContext: {runAsUser: 1337}}]}`, "", "1337:6", ""},
 		{`{spec: {containers: [{name: app}]}, status: {containerStatuses: [{name: app, user: {linux: {uid: 0, gid: 1337}}}]}}`, "", "0:1337", ""},
 		{`spec: {containers: [{name: istio-proxy, securityContext: {runAsUser: 1337}}, {name: app}]}`, "", "65532:65532", "container app does not run as user 1337"},
-		{`spec: {containers: [{name: app, securityContext: {runAsUser: 7}}]}`, "", "7:65532", "does not run as group 1337"},
+		{`spec: {initContainers: [{name: istio-proxy}], containers: [{name: app, securityContext: {runAsUser: 7}}]}`, "", "7:65532", "does not run as group 1337"},
+		{`{metadata: {annotations: {ambient.istio.io/redirection: enabled}}, spec: {containers: [{name: app}]}}`, "", "65532:65532", ""},
 		{`spec: {securityContext: {runAsUser: 5, runAsGroup: 6}, containers: [{name: a}, {name: b, securityContext: {runAsUser: 8}}]}`, "b", "8:6", ""},
 		{`spec: {securityContext: {runAsUser: 5, runAsGroup: 6}, containers: [{name: a}, {name: b, securityContext: {runAsUser: 8}}]}`, "", "5:6", "runs in container a"},
 	} {
