@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/ops/restart"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -18,10 +20,12 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// BlockedWorkload is a Kafka workload whose pods would not come back after a restart, or would lose mesh identity.
+// BlockedWorkload is a Kafka workload whose pods would not come back after a restart, would lose mesh identity,
+// or would be cut off from their peers or clients.
 type BlockedWorkload struct {
 	Object verdict.Object `json:"object"`
-	// Code is audit/next-pod-denied, audit/not-sent or audit/secret-missing.
+	// Code is audit/next-pod-denied, audit/not-sent or audit/secret-missing. In a Plan, it can also be
+	// audit/restart-cuts-off-peers, audit/restart-cuts-off-clients or audit/restart-unknown.
 	Code    verdict.Code `json:"code"`
 	Message string       `json:"message"`
 }
@@ -33,19 +37,42 @@ type blockedSearch struct {
 	state    surroundings.Surroundings
 	review   *pipeline.Pipeline
 	blocked  []BlockedWorkload
-	// templates holds the Kafka workloads before admission.
-	templates map[verdict.Object]*workload.Workload
-	read      operator.Lookup
+	// templates holds the Kafka workloads before admission, and admitted those that the webhook receives, after it.
+	templates, admitted map[verdict.Object]*workload.Workload
+	read                operator.Lookup
+	// changes holds the pods that a restart would put in another mode.
+	changes map[verdict.Object]*modeChange
 }
 
 // FindBlocked predicts the next pod of every Kafka workload under the given settings.
 func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]BlockedWorkload, error) {
+	search, err := searchBlocked(ctx, c, s)
+	if err != nil {
+		return nil, err
+	}
+	return search.blocked, nil
+}
+
+// findAllBlocked is FindBlocked with the result of checkModeChanges.
+func findAllBlocked(ctx context.Context, c *Cluster, s settings.Settings) (blocked []BlockedWorkload, warnings map[verdict.Object]string, err error) {
+	search, err := searchBlocked(ctx, c, s)
+	if err != nil {
+		return nil, nil, err
+	}
+	warnings, err = search.checkModeChanges(ctx)
+	return search.blocked, warnings, err
+}
+
+func searchBlocked(ctx context.Context, c *Cluster, s settings.Settings) (*blockedSearch, error) {
 	if c.forbidden != nil {
 		return nil, c.forbidden
 	}
 	s = c.effective(s)
 	state, catalogue := c.state(s), workload.By(s.Catalogue())
-	search := &blockedSearch{c, s, state, pipeline.New(s, state), []BlockedWorkload{}, map[verdict.Object]*workload.Workload{}, kube.Lookup(ctx, c.reader)}
+	search := &blockedSearch{
+		cluster: c, settings: s, state: state, review: pipeline.New(s, state), blocked: []BlockedWorkload{}, read: kube.Lookup(ctx, c.reader),
+		templates: map[verdict.Object]*workload.Workload{}, admitted: map[verdict.Object]*workload.Workload{}, changes: map[verdict.Object]*modeChange{},
+	}
 	err := c.eachTemplate(ctx, func(root *document.Node) error {
 		w := workload.Outline(root, "")
 		// A StatefulSet may run Kafka even if its new template is not recognized.
@@ -55,19 +82,51 @@ func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]Blocke
 		if search.templates[w.Object] = w; c.bypassed(w) != "" {
 			return nil
 		}
-		return search.predict(ctx, w.Object, root.Copy())
+		next := root.Copy()
+		err := search.predict(ctx, w.Object, next)
+		search.admitted[w.Object] = workload.Outline(next, "")
+		return err
 	})
 	if err != nil {
 		return nil, err
 	}
 	err = c.eachPod(ctx, func(raw []byte) error {
 		pod, err := document.ParseJSON(raw)
-		if err != nil || isTerminated(pod) || workload.ControllerOf(pod) == nil || pod.At("metadata", "annotations", mutators.IdentityAnnotation).Text() != identity.LabelValue {
+		if err != nil || isTerminated(pod) || workload.ControllerOf(pod) == nil {
 			return err
+		}
+		if w := catalogue.Recognise(ctx, pod, "", state); w != nil && c.before == nil { // a preview has checked its own move
+			search.noteModeChange(ctx, w)
+		}
+		if pod.At("metadata", "annotations", mutators.IdentityAnnotation).Text() != identity.LabelValue {
+			return nil
 		}
 		return search.checkPod(ctx, pod)
 	})
-	return search.blocked, err
+	return search, err
+}
+
+func (b *blockedSearch) noteModeChange(ctx context.Context, pod *workload.Workload) {
+	owner := workload.OwnerOf(pod.Root)
+	next := cmp.Or(b.admitted[owner], b.templates[owner])
+	if next == nil && isServer(pod) {
+		next = b.originalOf(pod.Root)
+	}
+	if next == nil {
+		return
+	}
+	if change := b.cluster.modeChangeOf(ctx, pod, next, b.state); change != nil {
+		b.changes[workload.Identify(pod.Root)] = change
+	}
+}
+
+// originalOf returns a pod without a template as its operator submits it.
+func (b *blockedSearch) originalOf(pod *document.Node) *workload.Workload {
+	original, err := operator.Original(pod, b.read)
+	if err != nil {
+		original = beforeAdmission(pod.Copy())
+	}
+	return workload.Outline(original, "")
 }
 
 // checkPod covers what the templates do not show, for a pod that has mesh identity.
@@ -75,11 +134,7 @@ func (b *blockedSearch) checkPod(ctx context.Context, pod *document.Node) error 
 	owner := workload.OwnerOf(pod)
 	next, hasTemplate := b.templates[owner]
 	if !hasTemplate {
-		original, err := operator.Original(pod, b.read)
-		if err != nil {
-			original = beforeAdmission(pod)
-		}
-		next = workload.Outline(original, "")
+		next = b.originalOf(pod)
 	}
 	why := b.cluster.bypassed(next)
 	if why == "" && !hasTemplate {
@@ -148,11 +203,15 @@ func beforeAdmission(pod *document.Node) *document.Node {
 
 // checkBlocked adds the workloads that must not be restarted to a report.
 func (r *Report) checkBlocked(ctx context.Context, c *Cluster, s settings.Settings) {
-	blocked, err := FindBlocked(ctx, c, s)
+	blocked, _, err := findAllBlocked(ctx, c, s)
 	if err != nil {
 		r.Problems = append(r.Problems, Problem{verdict.AuditNextPodDenied, verdict.Info, "cannot determine whether Kafka pods can be replaced: " + err.Error()})
 	}
 	for _, each := range blocked {
-		r.Problems = append(r.Problems, Problem{each.Code, verdict.Error, each.Object.String() + ": " + each.Message})
+		severity := verdict.Error
+		if each.Code == restart.PeersUnknown {
+			severity = verdict.Warning
+		}
+		r.Problems = append(r.Problems, Problem{each.Code, severity, each.Object.String() + ": " + each.Message})
 	}
 }

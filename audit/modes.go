@@ -95,11 +95,3 @@ func (c *Cluster) namespaceMode(ctx context.Context, name string) string {
 	}
 	return string(mode)
 }
-
-// modeChange returns a warning for a restart that moves a pod between a sidecar and ambient mode, or "".
-func modeChange(now, next mesh.Mode) string {
-	if now == mesh.SidecarMode && next == mesh.AmbientMode || now == mesh.AmbientMode && next == mesh.SidecarMode {
-		return fmt.Sprintf("the restart also moves pods from %s to %s mode, which can cut off their peers and clients; see docs/ambient.md first", now, next)
-	}
-	return ""
-}

@@ -43,11 +43,39 @@ const podsElsewhereUnread = "the pods of other namespaces were not read, so conn
 // Network builds the connection graph of the running cluster. It has the pods of all namespaces if they
 // may be listed, because a connection depends on both ends. A kind that cannot be listed is a gap in its state.
 func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.Network, error) {
+	inputs, err := c.readNetwork(ctx, s, meshVariant)
+	if err != nil {
+		return nil, err
+	}
+	network, err := inputs.build(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if c.before != nil {
+		before, err := c.before.Network(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		network.MovesFrom(before, c.moved.Assumption())
+	}
+	return network, nil
+}
+
+// networkInputs is what has been read for a Network.
+type networkInputs struct {
+	settings settings.Settings
+	state    surroundings.Surroundings
+	requests []pipeline.Request
+	unlisted []string
+}
+
+// readNetwork groups the pods of each workload by their variant.
+func (c *Cluster) readNetwork(ctx context.Context, s settings.Settings, variant func(pod *document.Node) string) (*networkInputs, error) {
 	var unlisted []string
-	requests, err := c.podGroups(ctx, nil)
+	requests, err := c.newestPods(ctx, nil, variant)
 	if apierrors.IsForbidden(err) && len(c.names.Namespaces) > 0 {
 		unlisted = append(unlisted, podsElsewhereUnread)
-		requests, err = c.podGroups(ctx, c.names.Namespaces)
+		requests, err = c.newestPods(ctx, c.names.Namespaces, variant)
 	} else if fallback.Of(ctx).Missed("pods", "") != nil {
 		unlisted = append(unlisted, podsElsewhereUnread)
 	}
@@ -62,25 +90,21 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 	for _, resource := range append(lists.Of(surroundings.ServiceEntry, surroundings.VirtualService), lists.Of(resourceKinds...)...) {
 		requests = append(requests, pipeline.Request{Root: resource.Root, SkipMutators: true})
 	}
-	state := lists.Over(surroundings.WithSettings(c.moved.State(&snapshot{Cluster: c}), s.Mesh), stateKinds...)
-	network, err := pipeline.New(s, state).Network(ctx, requests, nil, pipeline.Running)
-	if err != nil {
-		return nil, err
-	}
-	network.Unlisted = append(network.Unlisted, unlisted...)
 	for _, kind := range resourceKinds {
 		if gap, ok := lists.Gaps[kind]; ok && kind != surroundings.StrimziUser {
-			network.Unlisted = append(network.Unlisted, gap.Message)
+			unlisted = append(unlisted, gap.Message)
 		}
 	}
-	if c.before != nil {
-		before, err := c.before.Network(ctx, s)
-		if err != nil {
-			return nil, err
-		}
-		network.MovesFrom(before, c.moved.Assumption())
+	state := lists.Over(surroundings.WithSettings(c.moved.State(&snapshot{Cluster: c}), s.Mesh), stateKinds...)
+	return &networkInputs{s, state, requests, unlisted}, nil
+}
+
+func (in *networkInputs) build(ctx context.Context) (*pipeline.Network, error) {
+	network, err := pipeline.New(in.settings, in.state).Network(ctx, in.requests, nil, pipeline.Running)
+	if err == nil {
+		network.Unlisted = append(network.Unlisted, in.unlisted...)
 	}
-	return network, nil
+	return network, err
 }
 
 // resourceKinds are the resources that describe clients, servers and users.

@@ -52,7 +52,7 @@ type Step struct {
 	// AtInjection lists further possible changes. They depend on the injected sidecar, which a
 	// template does not have.
 	AtInjection []verdict.Skip `json:"atInjection"`
-	// Warning is set if the restart would also move pods between a sidecar and ambient mode.
+	// Warning is set if the restart would change the data plane mode of pods. It names the clients that this may cut off.
 	Warning string `json:"warning,omitempty"`
 	// Commands restart the workload and wait for it. Back rolls the step back.
 	Commands []string `json:"commands"`
@@ -87,12 +87,14 @@ type planner struct {
 	// running lists the pods with a recognized process. compared marks those that have a template.
 	running  []*workload.Workload
 	compared map[*workload.Workload]bool
+	// clientWarnings names the clients that a workload's change of mode may cut off.
+	clientWarnings map[verdict.Object]string
 }
 
 // MakePlan compares the running pods with their templates after admission. For a pod of Strimzi or
 // Koperator, the template is the operator's record of that pod.
 func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, error) {
-	blocked, err := FindBlocked(ctx, c, s)
+	blocked, clientWarnings, err := findAllBlocked(ctx, c, s)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +107,7 @@ func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, erro
 	state := c.state(s)
 	p := &planner{
 		cluster: c, settings: s, state: state, review: pipeline.New(s, state), catalogue: workload.By(s.Catalogue()), plan: plan,
-		compared: map[*workload.Workload]bool{},
+		compared: map[*workload.Workload]bool{}, clientWarnings: clientWarnings,
 	}
 	err = c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)

@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -98,7 +97,9 @@ func (p *planner) originalOf(ctx context.Context, pod *workload.Workload, read o
 func (t *podTemplate) merge(other *podTemplate) {
 	step := other.finish()
 	t.step.Pods, t.step.due = append(t.step.Pods, step.Pods...), append(t.step.due, step.due...)
-	t.step.rank, t.step.Warning = min(t.step.rank, step.rank), cmp.Or(t.step.Warning, step.Warning)
+	if t.step.rank = min(t.step.rank, step.rank); t.mode == nil {
+		t.mode, t.undoMode = other.mode, other.undoMode
+	}
 	t.step.Runs = appendNew(t.step.Runs, step.Runs...)
 	for _, change := range step.Changes {
 		if !slices.ContainsFunc(t.updates, func(known verdict.Change) bool {

@@ -37,6 +37,9 @@ type podTemplate struct {
 	// operator does.
 	safely     bool
 	byOperator []string
+	// mode is set if a pod would gain or lose its sidecar. undoMode is the result of its undo.
+	mode     *modeChange
+	undoMode string
 }
 
 // addTemplate adds a step for a workload if a restart would change any of its pods.
@@ -65,7 +68,11 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 
 func (p *planner) addStep(t *podTemplate) {
 	if len(t.step.Pods) > 0 && !slices.ContainsFunc(p.plan.Blocked, func(blocked BlockedWorkload) bool { return blocked.Object == t.step.Object }) {
-		p.plan.Steps = append(p.plan.Steps, t.finish())
+		step := t.finish()
+		if clients := p.clientWarnings[step.Object]; clients != "" && step.Warning != "" {
+			step.Warning += ". Then " + clients
+		}
+		p.plan.Steps = append(p.plan.Steps, step)
 	}
 }
 
@@ -75,6 +82,7 @@ func (p *planner) compareAll(ctx context.Context, w *workload.Workload, pods []*
 	t := &podTemplate{step: Step{Object: w.Object, Runs: runs(w), rank: rankOf(w)}, missing: map[verdict.Code]bool{}, running: len(pods)}
 	if why := p.cluster.exclusionReason(w); why != "" {
 		p.plan.Left = appendNewSkip(p.plan.Left, verdict.Skip{Reason: verdict.AuditNotSent, Message: why, Object: w.Object})
+		p.compareModes(ctx, t, w, pods)
 		return t, nil
 	}
 	result, err := p.reviewFor(ctx, pods).Review(ctx, pipeline.Request{Root: root, SkipRules: true, Predict: true, Zoneless: p.cluster.webhook.zoneless})
@@ -100,12 +108,22 @@ func (p *planner) compareAll(ctx context.Context, w *workload.Workload, pods []*
 		}
 	}
 	for _, pod := range pods {
-		t.step.Warning = cmp.Or(t.step.Warning, modeChange(runningMode(ctx, pod, p.state), w.InMesh(ctx, p.state).Mode()))
 		if err := p.compare(ctx, t, pod); err != nil {
 			return nil, err
 		}
 	}
+	p.compareModes(ctx, t, w, pods)
 	return t, nil
+}
+
+// compareModes adds the pods that would gain or lose a sidecar, whether or not Sluice would change them.
+func (p *planner) compareModes(ctx context.Context, t *podTemplate, w *workload.Workload, pods []*workload.Workload) {
+	for _, pod := range pods {
+		if change := p.cluster.modeChangeOf(ctx, pod, w, p.state); change != nil && change.needsRestart() {
+			t.mode, t.undoMode = change, change.undo(ctx, p.cluster.namespaces[w.Object.Namespace].labels)
+			t.step.Pods, t.step.due = appendNew(t.step.Pods, pod.Object.Name), appendNew(t.step.due, pod.Object.Name)
+		}
+	}
 }
 
 // reviewFor returns the pipeline for the template of these pods. If the mesh config is not visible, the
@@ -214,15 +232,30 @@ func (t *podTemplate) finish() Step {
 	// Restart the highest ordinal first, as a StatefulSet does.
 	slices.SortFunc(step.Pods, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(b, a)) })
 	step.Commands = t.commands(step.Pods)
-	if step.Back = step.Commands; !slices.ContainsFunc(step.Changes, func(change verdict.Change) bool { return !isIdentity(change.Reason) }) && len(step.AtInjection) == 0 {
-		return step // the mode annotation does not affect principal-builder
+	step.Back = t.undoChanges(&step)
+	if t.mode == nil {
+		return step
+	}
+	step.Warning = t.mode.String()
+	if t.undoMode != "" {
+		step.Back = append([]string{t.undoMode}, step.Back...)
+	} else {
+		step.Back = []string{"# restore the previous labels of the pod template and its namespace, then run: " + strings.Join(step.Back, " && ")}
+	}
+	return step
+}
+
+// undoChanges returns the commands that take Sluice's own changes out of a step's pods.
+func (t *podTemplate) undoChanges(step *Step) []string {
+	back := step.Commands
+	if !slices.ContainsFunc(step.Changes, func(change verdict.Change) bool { return !isIdentity(change.Reason) }) && len(step.AtInjection) == 0 {
+		return back // the mode annotation does not affect principal-builder
 	}
 	if t.safely {
 		// With Sluice turned off, the plan is empty.
-		step.Back = []string{step.Commands[0] + " --all"}
+		back = []string{step.Commands[0] + " --all"}
 	}
-	step.Back = append([]string{fmt.Sprintf("kubectl annotate --overwrite namespace %s %s=off", step.Object.Namespace, mutators.ModeAnnotation)}, step.Back...)
-	return step
+	return append([]string{fmt.Sprintf("kubectl annotate --overwrite namespace %s %s=off", step.Object.Namespace, mutators.ModeAnnotation)}, back...)
 }
 
 // commands returns the commands that restart the given pods and wait for them, leaving the

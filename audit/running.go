@@ -17,17 +17,12 @@ func (c *Cluster) Running(ctx context.Context) ([]pipeline.Request, error) {
 	return c.newestPods(ctx, c.names.Namespaces, func(*document.Node) string { return "" })
 }
 
-// podGroups returns a request for each group of pods that the mesh treats alike. A workload has
-// several during a rollout, and for good if the rollout is stuck or its pods predate sidecar injection.
-func (c *Cluster) podGroups(ctx context.Context, namespaces []string) ([]pipeline.Request, error) {
-	return c.newestPods(ctx, namespaces, meshVariant)
-}
-
 // ownLabels differ between the pods of one template.
 var ownLabels = []string{workload.PodNameLabel, "apps.kubernetes.io/pod-index", "strimzi.io/pod-name", "batch.kubernetes.io/job-completion-index"}
 
 // meshVariant is equal for the pods of a workload that policies and proxies cannot tell apart,
-// except by their names.
+// except by their names. A workload has several variants during a rollout, and for good if the rollout
+// is stuck or its pods predate sidecar injection.
 func meshVariant(pod *document.Node) string {
 	variant := []string{string(mesh.FindSidecar(pod).Kind)}
 	for _, annotation := range pod.At("metadata", "annotations").Entries() {

@@ -10,7 +10,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 // Connection is a traced connection with the client's Kafka principal.
@@ -45,8 +44,7 @@ func (n *Network) Connect(ctx context.Context, from *Member, host string, port i
 
 // isApplication reports whether the member is a client that is not part of a Kafka cluster.
 func (m *Member) isApplication() bool {
-	return m.client != nil && m.kind == objects.OtherClient && len(m.operatedLinks()) == 0 &&
-		!slices.ContainsFunc(m.client.Processes, func(p *workload.Process) bool { return p.Role.Serves() })
+	return m.client != nil && m.kind == objects.OtherClient && len(m.operatedLinks()) == 0 && !m.runsServer()
 }
 
 func (n *Network) follow(ctx context.Context, tracer *links.Tracer, from *Member, to Address) *links.Connection {

@@ -22,6 +22,8 @@ type move struct {
 	assumption string
 	// members holds the members of before by name.
 	members map[memberName][]*Member
+	// replacement caches the result for a move without an assumption.
+	replacement *replacement
 }
 
 type memberName struct {
@@ -31,8 +33,10 @@ type memberName struct {
 
 // MovesFrom marks the network as what before becomes when pods restart in another data plane mode.
 // Its connections then include those that fail only while old and new pods run side by side.
+// Without an assumption the move is no preview: both networks hold the same running pods, and this
+// one has them as their next restart leaves them.
 func (n *Network) MovesFrom(before *Network, assumption string) {
-	n.move = &move{before, assumption, map[memberName][]*Member{}}
+	n.move = &move{before: before, assumption: assumption, members: map[memberName][]*Member{}}
 	for _, member := range before.Members {
 		name := memberName{member.Named(), member.Called}
 		n.move.members[name] = append(n.move.members[name], member)
@@ -41,7 +45,13 @@ func (n *Network) MovesFrom(before *Network, assumption string) {
 
 // DuringRestart returns a member's connections to Kafka and ZooKeeper that work before and after the
 // move, but fail between a pod that has restarted and one that has not.
+//
+// If the move is no preview, it returns the connections that the member's restart cuts, or may cut, in
+// any state on the way and at the end. They can be from any member.
 func (n *Network) DuringRestart(ctx context.Context, member *Member) (all []*Connection) {
+	if n.move != nil && n.move.assumption == "" {
+		return n.cutByReplacing(ctx, member)
+	}
 	for _, found := range n.blockedDuringRestart(ctx, member) {
 		if found.DependsOn == "" {
 			found.Protocol = cmp.Or(found.Protocol, links.Kafka) // the port of Strimzi's agent

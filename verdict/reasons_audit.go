@@ -105,7 +105,7 @@ var auditReasons = []Reason{
 		Why: "The labels of the pod or its namespace enable injection, but the running pod has no istio-proxy container. It " +
 			"was created while Istio's webhook was unavailable, or before the label was set. It sends plaintext, which " +
 			"STRICT mTLS rejects.",
-		Do: "Recreate the pod; sluice plan shows the restart order. If the pod should stay outside the mesh, label it sidecar.istio.io/inject: \"false\".",
+		Do: "Recreate the pod as sluice plan shows, which checks the policies first. If the pod should stay outside the mesh, label it sidecar.istio.io/inject: \"false\".",
 	},
 	{
 		Code: AuditNotInstalled, Outcome: OutcomeProblem,
@@ -153,6 +153,31 @@ var auditReasons = []Reason{
 			"changed since. The webhook reverts changes that the policy should not have made, but the old modes apply while " +
 			"the webhook is unavailable.",
 		Do: "Run sluice install to update the policy.",
+	},
+	{
+		Code: "audit/restart-cuts-off-clients", Outcome: OutcomeProblem,
+		Title: "A change of mesh mode would cut off clients",
+		Why: "A restart would add or remove the pods' sidecars. They would still reach each other, but a policy or DestinationRule would " +
+			"block a client that works now. Even a client with a sidecar sends plaintext to a headless Service while one of its pods has none.",
+		Do: "Change the objects in the message, and restart. To accept the outage of these clients, run sluice restart with --all and --allow-downtime.",
+	},
+	{
+		Code: "audit/restart-cuts-off-peers", Outcome: OutcomeProblem,
+		Title: "A change of mesh mode would cut the pods off",
+		Why: "A restart would add or remove the pods' sidecars. Until all have restarted, pods with and without a sidecar exchange plaintext, " +
+			"and sidecars send plaintext to every pod of a headless Service. STRICT mTLS and policies that require an identity reject that, " +
+			"and a DestinationRule with ISTIO_MUTUAL makes the pods without a sidecar unreachable. The first pod can rejoin and look healthy, " +
+			"because it only connects to others. Partitions then go offline when it becomes their leader.",
+		Do: "Change the objects in the message, wait until the sidecars have drained (45 seconds by default), and restart. Require mTLS again only " +
+			"when all pods are in the mesh. If the change of mode is not intended, restore the labels of the namespace or pod template.",
+	},
+	{
+		Code: "audit/restart-unknown", Outcome: OutcomeProblem,
+		Title: "A change of mesh mode may cut the pods off",
+		Why: "A restart would add or remove the pods' sidecars, and a policy that decides whether they still reach their peers " +
+			"cannot be read or evaluated.",
+		Do: "Supply what the message names. Or check yourself that the pods accept plaintext from each other and that no DestinationRule " +
+			"requires mTLS, and then run sluice restart with --all and --allow-downtime.",
 	},
 	{
 		Code: AuditSecretMissing, Outcome: OutcomeProblem,

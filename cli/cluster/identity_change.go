@@ -183,7 +183,7 @@ func (f *identityFlags) target(ctx context.Context, a *app.App, arguments []stri
 		Brokers: &liveBrokers{config, recogniser, chosen.String(), security, f.restart.listener},
 		Network: func(ctx context.Context) (*pipeline.Network, error) { return state.Network(ctx, settings) },
 	}
-	if target.Restarter, err = f.restart.restarter(a, config, settings); err != nil {
+	if target.Restarter, err = f.restart.restarter(a, config, settings, f.restart.refuseModeChange(a, state, settings)); err != nil {
 		return nil, err
 	}
 	bounded := rest.CopyConfig(config)

@@ -21,6 +21,10 @@ controllers, then brokers, one voter at a time. The plan includes rollback
 instructions. Nothing is restarted; sluice restart carries the plan out.
 A pod of Strimzi or Koperator is compared with the operator's record of it.
 
+Pods that would gain or lose a sidecar are listed too. If a policy or a
+DestinationRule would then cut them off from their peers or clients, the plan
+names it, and has no restart commands for them.
+
 Changes in shadow mode are included and marked. The plan ends with requested
 changes that a restart would not apply, such as mesh identity on a port that
 bypasses the sidecar.

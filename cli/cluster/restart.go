@@ -46,6 +46,10 @@ If a new pod would get another template, the command prints the difference.
 Unless you named the StatefulSet only to apply that template, it then needs your
 consent: answer the prompt, or pass --apply-template.
 
+It evicts nothing if pods would gain or lose a sidecar while a policy or a
+DestinationRule would then cut them off from their peers or clients, or if that
+is unknown.
+
 It reaches the servers by port-forward. With mesh identity it acts as the
 brokers' service account. See docs/restart.md for the permissions.
 
@@ -86,7 +90,7 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 	if err != nil {
 		return err
 	}
-	restarter, err := o.restarter(o.App, config, s)
+	restarter, err := o.restarter(o.App, config, s, nil)
 	if err != nil {
 		return err
 	}
@@ -191,7 +195,7 @@ func (o *restartOptions) plan(ctx context.Context) (*audit.Plan, settings.Settin
 func (o *restartOptions) refuseBlocked(plan *audit.Plan, selection *restart.Selection) error {
 	var all []error
 	for _, workload := range selection.Workloads {
-		all = append(all, blocked(plan, workload))
+		all = append(all, o.blocked(plan, workload))
 	}
 	if !plan.Installed() && !o.all && len(selection.Pods) > 0 && slices.ContainsFunc(selection.Workloads, func(w verdict.Object) bool { return len(plan.Due()[w]) > 0 }) {
 		all = append(all, o.notInstalled())
@@ -201,21 +205,36 @@ func (o *restartOptions) refuseBlocked(plan *audit.Plan, selection *restart.Sele
 
 // refusal is refuseBlocked for a workload that the user would have to roll.
 func (o *restartOptions) refusal(plan *audit.Plan, workload verdict.Object) error {
-	err := blocked(plan, workload)
+	err := o.blocked(plan, workload)
 	if err == nil && !plan.Installed() && !o.all && len(plan.Due()[workload]) > 0 {
 		err = fmt.Errorf("%s: %w", workload, o.notInstalled())
 	}
 	return err
 }
 
-func blocked(plan *audit.Plan, workload verdict.Object) error {
-	for _, one := range plan.Blocked {
-		if one.Object == workload {
-			reason, _ := verdict.Lookup(one.Code)
-			return fmt.Errorf("%s must not be restarted: %s [%s]\n%s", workload, one.Message, one.Code, reason.Do)
-		}
+// blocked returns why the plan forbids restarting a workload, or nil.
+func (o *restartOptions) blocked(plan *audit.Plan, workload verdict.Object) error {
+	switch one := blockedIn(plan, workload); {
+	case one == nil:
+		return nil
+	case restart.Acceptable(one.Code) && o.all && o.allowDowntime.AllowsAll():
+		o.Warn(fmt.Errorf("%s: %s", workload, one.Message))
+		return nil
+	default:
+		return blockedError(one)
+	}
+}
+
+func blockedIn(plan *audit.Plan, workload verdict.Object) *audit.BlockedWorkload {
+	if at := slices.IndexFunc(plan.Blocked, func(one audit.BlockedWorkload) bool { return one.Object == workload }); at >= 0 {
+		return &plan.Blocked[at]
 	}
 	return nil
+}
+
+func blockedError(one *audit.BlockedWorkload) error {
+	reason, _ := verdict.Lookup(one.Code)
+	return fmt.Errorf("%s must not be restarted: %s [%s]\n%s", one.Object, one.Message, one.Code, reason.Do)
 }
 
 func (o *restartOptions) notInstalled() error {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/audit"
@@ -17,6 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/restart"
 	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/webhook"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -69,7 +71,8 @@ func (f *restartFlags) security(*app.App) (options kafka.Options, err error) {
 	return options, nil
 }
 
-func (f *restartFlags) restarter(a *app.App, config *rest.Config, s settings.Settings) (*restart.Restarter, error) {
+// restarter returns a Restarter with the flags' options. refusal may be nil.
+func (f *restartFlags) restarter(a *app.App, config *rest.Config, s settings.Settings, refusal func(context.Context, verdict.Object) error) (*restart.Restarter, error) {
 	security, err := f.security(a)
 	if err != nil {
 		return nil, err
@@ -81,11 +84,33 @@ func (f *restartFlags) restarter(a *app.App, config *rest.Config, s settings.Set
 	configuration, _ := f.command.Flags().GetString("mutating-configuration")
 	return restart.New(restart.Options{
 		Config: config, Recogniser: workload.By(s.Catalogue()), Security: security, Listener: f.listener,
-		AllowDowntime: f.allowDowntime, Timeout: f.timeout, Progress: progress,
+		AllowDowntime: f.allowDowntime, Timeout: f.timeout, Progress: progress, Refusal: refusal,
 		Admission: func(ctx context.Context) string {
 			return audit.WebhookNotReady(ctx, config, cmp.Or(configuration, webhook.MutatingName))
 		},
 	}), nil
+}
+
+// refuseModeChange returns a restart.Options.Refusal for a command that makes no plan of its own.
+func (f *restartFlags) refuseModeChange(a *app.App, cluster *audit.Cluster, s settings.Settings) func(context.Context, verdict.Object) error {
+	var plan *audit.Plan
+	return func(ctx context.Context, workload verdict.Object) error {
+		if plan == nil {
+			var err error
+			if plan, err = audit.MakePlan(ctx, cluster, s); apierrors.IsForbidden(err) {
+				// These commands do not need the permissions of sluice plan for anything else.
+				plan = &audit.Plan{}
+				a.Warn(fmt.Errorf("it is unknown whether the restart adds or removes sidecars; ask an administrator to run sluice plan: %w", err))
+			} else if err != nil {
+				return err
+			}
+		}
+		// The command is about to change what the other codes depend on.
+		if one := blockedIn(plan, workload); one != nil && (one.Code == restart.CutsOffPeers || restart.Acceptable(one.Code) && !f.allowDowntime.AllowsAll()) {
+			return blockedError(one)
+		}
+		return nil
+	}
 }
 
 // stoppedExit gives a restart that stopped for safety the exit code of a negative result.

@@ -14,7 +14,7 @@
 //   - operatornet turns an operator's resource into clients and servers.
 //   - advertise decides whether brokers can safely advertise a Service each.
 //   - unwatched adds the policies of a running cluster to its state.
-//   - migration shows the cluster as --assume-ambient assumes it.
+//   - migration shows the cluster as --assume-ambient assumes it, and a pod after a change of its mode.
 //
 // probe tests a real connection.
 package network

@@ -1,5 +1,6 @@
 // Package migration shows cluster state and pods as they will be after namespaces have moved to
-// ambient mode, so that the ordinary rules can check the move before it is made.
+// ambient mode, or after a restart has changed a pod's mode, so that the ordinary rules can check the
+// move before it is made.
 package migration
 
 import (

@@ -39,7 +39,7 @@ func (a Ambient) Restart(ctx context.Context, root *document.Node, namespace str
 	if hostNetwork := root.At("spec", "hostNetwork"); hostNetwork != nil {
 		next = document.View(root.Get("metadata"), document.View(hostNetwork).WithKey("spec"))
 	}
-	mode := mesh.Of(ctx, mesh.FindSidecar(next), namespace, ambientNamespace{}).Mode()
+	mode := Relabeled(ctx, next, namespace, a.Labels(namespace, nil))
 	if mode == mesh.SidecarMode {
 		return root
 	}
@@ -50,13 +50,6 @@ func (a Ambient) Restart(ctx context.Context, root *document.Node, namespace str
 		editor.Set(ensure(editor, pod.Get("metadata"), "annotations"), mesh.RedirectionAnnotation, document.NewString("enabled"))
 	}
 	return pod
-}
-
-// ambientNamespace is cluster state in which every namespace has moved.
-type ambientNamespace struct{ surroundings.None }
-
-func (ambientNamespace) Namespace(_ context.Context, name string) (surroundings.Namespace, surroundings.Knowledge) {
-	return surroundings.Namespace{Labels: Ambient{name}.Labels(name, nil)}, surroundings.Found
 }
 
 func removeSidecar(editor *document.Editor, pod *document.Node) {

@@ -51,6 +51,9 @@ func (*Downtime) Type() string { return "bool" }
 // IsBoolFlag implements an optional interface of pflag.
 func (*Downtime) IsBoolFlag() bool { return true }
 
+// AllowsAll reports whether the flag was given without topics.
+func (d *Downtime) AllowsAll() bool { return d.all }
+
 func (d *Downtime) allows(topic string) bool { return d.all || slices.Contains(d.topics, topic) }
 
 // outage is what restarting some pods causes, however long one waits.

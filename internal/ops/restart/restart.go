@@ -18,8 +18,21 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
+
+// The codes of a restart that changes the data plane mode of pods, and so cuts them off from their
+// peers, may do so, or cuts off only clients.
+const (
+	CutsOffPeers   verdict.Code = "audit/restart-cuts-off-peers"
+	PeersUnknown   verdict.Code = "audit/restart-unknown"
+	CutsOffClients verdict.Code = "audit/restart-cuts-off-clients"
+)
+
+// Acceptable reports whether --allow-downtime overrides a code. It does not override CutsOffPeers,
+// because that restart would stall halfway, with partitions offline.
+func Acceptable(code verdict.Code) bool { return code == PeersUnknown || code == CutsOffClients }
 
 // Options configure a Restarter.
 type Options struct {
@@ -34,6 +47,8 @@ type Options struct {
 	Timeout time.Duration
 	// Admission, if set, returns why a new pod would not be admitted as planned, or "".
 	Admission func(context.Context) string
+	// Refusal, if set, returns why a StatefulSet's pods must not be evicted, or nil.
+	Refusal func(context.Context, verdict.Object) error
 	// Progress gets a line for each step.
 	Progress io.Writer
 }
@@ -132,12 +147,23 @@ func (r *Restarter) check(ctx context.Context, groups []*group, each func(*group
 			refusals = append(refusals, fmt.Errorf("%s: %s; wait for it to finish. To let sluice restart apply a new template, set the StatefulSet's updateStrategy to OnDelete",
 				g, strings.Join(rollouts, "; ")))
 		}
-		refusals = append(refusals, r.refuseDowntime(g, s))
+		refusals = append(refusals, r.refuseDowntime(g, s), r.refuseWorkloads(ctx, s.inOrder(g.targets)))
 	}
 	if err := errors.Join(refusals...); err != nil {
 		return &StoppedError{err}
 	}
 	return nil
+}
+
+// refuseWorkloads asks Options.Refusal about the StatefulSets of some pods.
+func (r *Restarter) refuseWorkloads(ctx context.Context, pods []*member) (err error) {
+	asked := map[verdict.Object]bool{}
+	for _, m := range pods {
+		if r.options.Refusal != nil && !asked[m.owner] {
+			asked[m.owner], err = true, errors.Join(err, r.options.Refusal(ctx, m.owner))
+		}
+	}
+	return err
 }
 
 // observe returns the current state of a group, with its servers' answers.
