@@ -8,7 +8,8 @@ mtls-mismatch:
   shows: that one side sends or expects plaintext, and the other mTLS
   fix: |
     Give the client a sidecar that captures this port, and that sees the brokers' Services.
-    A DestinationRule needs ISTIO_MUTUAL for brokers with a sidecar, and DISABLE for others.
+    While only some brokers have a sidecar, set their ports to PERMISSIVE, and no TLS mode in a DestinationRule.
+    That mode is ISTIO_MUTUAL if all brokers have one, and DISABLE if none has.
 no-route:
   title: The Service, sidecar or gateway has no route to a broker
   look: sluice can-connect NAMESPACE/CLIENT HOST:PORT

@@ -200,6 +200,8 @@ func (c *Connection) gatewayMTLSFix(ctx context.Context, to *destination, i int)
 		return sent.fix
 	case c.From.Proxy.Mode() == mesh.NoMesh:
 		return "add a sidecar to " + c.From.displayName()
+	case slices.ContainsFunc(to.Pods, func(other *End) bool { return other.Proxy.Answer == mesh.No }):
+		return "add a sidecar to all pods of Service " + to.Service.Name + ", and keep their ports PERMISSIVE until then"
 	case surroundings.KindOf(sent.In.Root) == surroundings.DestinationRule:
 		return "add or change a DestinationRule so that Service " + to.Service.Name + " has tls.mode ISTIO_MUTUAL"
 	}

@@ -117,16 +117,26 @@ func untunneled(sent OutboundDecision, pod *End, why string, headless bool) Outb
 // enrollFix returns the change that puts a client outside the mesh in ambient mode.
 func (c *Connection) enrollFix(ctx context.Context) string {
 	name := c.From.displayName()
-	switch own := c.From.labels().Get(mesh.DataplaneModeLabel).Text(); {
+	switch {
 	case c.From.Pod.At("spec", "hostNetwork").IsTrue():
 		return "remove hostNetwork from " + name + ", which keeps it out of the mesh, and put it in ambient mode"
-	case own == "none":
+	case c.From.labels().Get(mesh.DataplaneModeLabel).Text() == "none":
 		return fmt.Sprintf("remove the label %s=none from %s", mesh.DataplaneModeLabel, name)
-	case mesh.IsRunning(c.From.Pod) && (own == "ambient" || mesh.IsAmbientNamespace(c.world.namespaceLabels(ctx, c.From.Object.Namespace).Known)):
+	case c.awaitsEnrollment(ctx):
 		return "find out from the logs of istio-cni why it has not enrolled " + name + ", and then restart the pod"
 	default:
 		return "move " + name + " to ambient mode"
 	}
+}
+
+// awaitsEnrollment reports whether the client runs outside the mesh although its labels select ambient mode.
+func (c *Connection) awaitsEnrollment(ctx context.Context) bool {
+	pod := c.From.Pod
+	if c.From.Proxy.Mode() != mesh.NoMesh || !mesh.IsRunning(pod) || pod.At("spec", "hostNetwork").IsTrue() {
+		return false
+	}
+	own := c.From.labels().Get(mesh.DataplaneModeLabel).Text()
+	return own == "ambient" || own != "none" && mesh.IsAmbientNamespace(c.world.namespaceLabels(ctx, c.From.Object.Namespace).Known)
 }
 
 // headlessFix is the fix for a client with a sidecar that connects to the address of an ambient pod.

@@ -95,7 +95,7 @@ func (c *Connection) policyFix(ctx context.Context, decided Decision, sent Outbo
 		return fmt.Sprintf("in %s, add a rule with %s/%s in from.source.principals and \"%d\" in to.operation.ports", label, domain, c.From.Account(), port)
 	case !c.admitsWithIdentity(ctx, pod, port):
 		return ""
-	case pod.Proxy.Mode() == mesh.AmbientMode && c.From.Proxy.Mode() == mesh.NoMesh:
+	case pod.Proxy.Mode() == mesh.AmbientMode && c.From.Proxy.Mode() == mesh.NoMesh, c.awaitsEnrollment(ctx):
 		return c.enrollFix(ctx)
 	default:
 		return c.identityFix(sent)

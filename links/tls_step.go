@@ -286,7 +286,7 @@ func (c *Connection) describeMismatch(outbound OutboundDecision, inbound Inbound
 
 // transportFix returns the narrowest fix for a TLS mismatch.
 func (c *Connection) transportFix(ctx context.Context, code verdict.Code, outbound OutboundDecision, to *Target, server *backend) string {
-	listening := server.on(to.Number)
+	listening, partly := server.on(to.Number), c.partlyMeshedFix(to, server)
 	switch {
 	case outbound.fix != "":
 		return outbound.fix
@@ -302,6 +302,10 @@ func (c *Connection) transportFix(ctx context.Context, code verdict.Code, outbou
 		return "let the sidecar of " + c.From.displayName() + " send HBONE, or move it to ambient mode"
 	case server.Proxy.Mode() == mesh.AmbientMode && code == verdict.LinkPlainToStrict:
 		return c.enrollFix(ctx)
+	case code == verdict.LinkPlainToStrict && c.awaitsEnrollment(ctx):
+		return c.enrollFix(ctx)
+	case partly != "" && (code == verdict.LinkNoSidecar || code == verdict.LinkPlainToStrict && (!outbound.Passed || c.From.Object == server.Object)):
+		return partly
 	case code == verdict.LinkPlainToStrict && outbound.Passed && (listening != nil && listening.MeshIdentity || c.needsIdentity(ctx, server, to.Number)):
 		return "add a sidecar to " + c.From.displayName() // PERMISSIVE would only move the failure to a later step
 	case code == verdict.LinkPlainToStrict && outbound.Passed:

@@ -70,7 +70,8 @@ var orderReasons = []Reason{
 		Why: "Istio configures a sidecar to send plaintext to a headless Service that has no pods yet. A sidecar that starts " +
 			"before the first pod keeps that config, and STRICT peers reject it until it restarts. If another Service has " +
 			"the same selector and a cluster IP, Sluice waits on that one instead.",
-		Do: "Add a DestinationRule for the headless Service with trafficPolicy.tls.mode: ISTIO_MUTUAL. The application needs it for the same reason.",
+		Do: "Once all pods of the headless Service have a sidecar, add a DestinationRule for it with trafficPolicy.tls.mode: ISTIO_MUTUAL. " +
+			"The application needs it for the same reason. Until then, keep its ports PERMISSIVE.",
 	},
 	{
 		Code: OrderInit, Outcome: OutcomeChange,

@@ -32,6 +32,8 @@ type pod struct {
 	keepsIdleTunnels func() bool
 	// hasIstioObjects is whether the input has a mesh config or an object of Istio's APIs.
 	hasIstioObjects func() bool
+	// withoutSidecar is whether a Service selects a pod that has no sidecar.
+	withoutSidecar func(service surroundings.Object) mesh.Answer
 	policies
 	// neighbors are all known Services in the namespace, and services are those that select the
 	// pod. The lists are complete for a live cluster but may be partial for manifests.
@@ -139,6 +141,13 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 	}
 	p.hasIstioObjects = func() bool {
 		return whole.Config != nil || slices.ContainsFunc(istioKinds, func(kind surroundings.Kind) bool { return len(state.NamespacesWith(kind, "")) > 0 })
+	}
+	lacking := map[*document.Node]mesh.Answer{} // each port of a Service asks
+	p.withoutSidecar = func(service surroundings.Object) mesh.Answer {
+		if lacking[service.Root] == "" {
+			lacking[service.Root] = selectsPodWithoutSidecar(ctx, service, w.Object.Namespace, state)
+		}
+		return lacking[service.Root]
 	}
 	p.conflicts = drift.OfPod(ctx, w, state)
 	p.policies = policiesOf(ctx, w, state)

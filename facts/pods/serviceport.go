@@ -58,6 +58,9 @@ var servicePortTable = []facts.Row{
 	facts.Text("client_tls", clientTLSValues,
 		"the DestinationRule TLS mode for the port"+clientTLSMeaning,
 		(*servicePort).clientTLS, (*servicePort).clientTLSPlace),
+	facts.Text("some_without_sidecar", facts.Answers,
+		"whether one of the pods behind it"+someWithoutSidecarMeaning,
+		(*servicePort).someWithoutSidecar, (*servicePort).root),
 }
 
 // servicePort is one port of a Service.

@@ -245,6 +245,7 @@ service := {
 	"connection_limit": 0,
 	"clients_refused": false,
 	"plain_by": "",
+	"some_without_sidecar": "no",
 	"lacks_destination_rule": false,
 }
 
@@ -265,6 +266,7 @@ service_port := {
 	"other_protocol": "",
 	"mtls": "strict",
 	"client_tls": "istio-mutual",
+	"some_without_sidecar": "no",
 }
 
 access := {

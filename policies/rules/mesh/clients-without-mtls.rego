@@ -22,7 +22,8 @@ package sluice.mesh
 #     Clients, brokers and controllers in the mesh can then no longer reach each other. This is
 #     a warning if a DestinationRule may exist outside the given manifests.
 #   fix: |
-#     For each Service that selects the pods, including headless ones, add a DestinationRule
+#     While any of the pods has no sidecar, set their ports to PERMISSIVE. Once all have one, do this
+#     for each Service that selects the pods, including headless ones: add a DestinationRule
 #     with its host and trafficPolicy.tls.mode ISTIO_MUTUAL. `sluice companions` and
 #     `sluice check --complete --fix` generate them. Alternatively, remove STRICT until the
 #     namespace's PeerAuthentication is PERMISSIVE or STRICT and the mesh has auto mTLS enabled.
@@ -36,6 +37,7 @@ findings contains {
 	input.clients_refused == true
 	input.client_tls == "none"
 	input.in_mesh != "no"
+	input.some_without_sidecar != "yes"
 }
 
 findings contains {
@@ -48,6 +50,7 @@ findings contains {
 	input.clients_refused == true
 	input.client_tls != "none"
 	input.in_mesh != "no"
+	input.some_without_sidecar != "yes"
 }
 
 findings contains {
@@ -59,5 +62,29 @@ findings contains {
 	input.clients_refused == true
 	input.lacks_destination_rule == false
 	input.client_tls != "none"
+	input.in_mesh != "no"
+	input.some_without_sidecar != "yes"
+}
+
+findings contains {
+	"rule": "mesh/clients-without-mtls",
+	"fact": "clients_refused",
+	"severity": "warning",
+	"message": sprintf("clients of Service %s send plaintext because of %s, but its pods with a sidecar accept only mTLS: set their ports to PERMISSIVE until all have one", [input.service, input.plain_by]),
+} if {
+	input.clients_refused == true
+	input.some_without_sidecar == "yes"
+	input.in_mesh != "no"
+	input.client_tls != "none"
+}
+
+findings contains {
+	"rule": "mesh/clients-without-mtls",
+	"fact": "clients_refused",
+	"message": sprintf("clients of Service %s send plaintext because of %s, but its pods with a sidecar accept only mTLS: set their ports to PERMISSIVE until all have one", [input.service, input.plain_by]),
+} if {
+	input.clients_refused == true
+	input.some_without_sidecar == "yes"
+	input.client_tls == "none"
 	input.in_mesh != "no"
 }

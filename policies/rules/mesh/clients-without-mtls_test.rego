@@ -43,3 +43,13 @@ test_clients_without_mtls_ignores_pods_outside_mesh if {
 	count(clients_without_mtls_findings({"in_mesh": "no"})) == 0
 	count(clients_without_mtls_findings({"in_mesh": "no", "client_tls": "unknown"})) == 0
 }
+
+test_clients_without_mtls_advises_permissive_while_a_sidecar_is_missing if {
+	every tls in {"none", "unknown"} {
+		found := clients_without_mtls_findings({"client_tls": tls, "some_without_sidecar": "yes", "lacks_destination_rule": true})
+		count(found) == 1
+		some finding in found
+		contains(finding.message, "PERMISSIVE")
+		not finding.fix
+	}
+}

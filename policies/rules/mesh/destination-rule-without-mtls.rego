@@ -20,7 +20,9 @@ package sluice.mesh
 #     Otherwise it is a warning: traffic is unencrypted, clients have no identity, and policies
 #     that match on identity deny them. The DestinationRule is often left over from before the
 #     pods had sidecars.
-#   fix: Set trafficPolicy.tls.mode to ISTIO_MUTUAL, or remove it.
+#   fix: |
+#     While any of the pods has no sidecar, set their ports to PERMISSIVE. Once all have one, set
+#     trafficPolicy.tls.mode to ISTIO_MUTUAL, or remove it.
 #   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/ops/common-problems/network-issues/#503-errors-after-setting-destination-rule
 findings contains {
@@ -33,6 +35,7 @@ findings contains {
 	input.mtls == "strict"
 	input.serves != ""
 	input.in_mesh != "no"
+	input.some_without_sidecar != "yes"
 }
 
 findings contains {
@@ -45,6 +48,19 @@ findings contains {
 	input.mtls != "strict"
 	input.mtls != "disable"
 	input.own_tls != "yes"
+	input.serves != ""
+	input.in_mesh != "no"
+	input.some_without_sidecar != "yes"
+}
+
+findings contains {
+	"rule": "mesh/destination-rule-without-mtls",
+	"fact": "client_tls",
+	"message": sprintf("this setting makes clients of Service %s send plaintext, but its pods with a sidecar accept only mTLS: set the port to PERMISSIVE until all have one", [input.service]),
+} if {
+	input.client_tls == "disable"
+	input.mtls == "strict"
+	input.some_without_sidecar == "yes"
 	input.serves != ""
 	input.in_mesh != "no"
 }

@@ -45,3 +45,12 @@ test_destination_rule_without_mtls_ignores_pods_outside_mesh if {
 	count(destination_rule_without_mtls_findings({"client_tls": "disable", "in_mesh": "no"})) == 0
 	count(destination_rule_without_mtls_findings({"client_tls": "disable", "in_mesh": "no", "mtls": "permissive"})) == 0
 }
+
+test_destination_rule_without_mtls_advises_permissive_while_a_sidecar_is_missing if {
+	found := destination_rule_without_mtls_findings({"client_tls": "disable", "some_without_sidecar": "yes"})
+	count(found) == 1
+	some finding in found
+	contains(finding.message, "PERMISSIVE")
+	not finding.fix
+	count(destination_rule_without_mtls_findings({"client_tls": "disable", "mtls": "permissive", "some_without_sidecar": "yes"})) == 0
+}

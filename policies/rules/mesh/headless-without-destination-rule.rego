@@ -24,7 +24,8 @@ package sluice.mesh
 #     days later, so the failure looks random. If the pods accept plaintext, such clients only
 #     lose their identity and the severity is info.
 #   fix: |
-#     Add a DestinationRule with the Service's host and trafficPolicy.tls.mode ISTIO_MUTUAL.
+#     While any of the pods has no sidecar, set their ports to PERMISSIVE. Once all have one,
+#     add a DestinationRule with the Service's host and trafficPolicy.tls.mode ISTIO_MUTUAL.
 #     `sluice companions` and `sluice check --complete --fix` generate it. For a Service that
 #     Strimzi creates, run `sluice companions` on the Kafka resource.
 #   versions: Observed with Istio 1.27 and later.
@@ -39,6 +40,7 @@ findings contains {
 	input.clients_refused == false
 	input.mtls == "strict"
 	input.in_mesh != "no"
+	input.some_without_sidecar != "yes"
 }
 
 findings contains {
@@ -52,6 +54,7 @@ findings contains {
 	input.clients_refused == false
 	input.mtls == "strict"
 	input.in_mesh != "no"
+	input.some_without_sidecar != "yes"
 }
 
 findings contains {
@@ -65,4 +68,18 @@ findings contains {
 	input.clients_refused == false
 	input.mtls != "strict"
 	input.in_mesh != "no"
+	input.some_without_sidecar != "yes"
+}
+
+findings contains {
+	"rule": "mesh/headless-without-destination-rule",
+	"fact": "client_tls",
+	"message": sprintf("clients send plaintext to the headless Service %s while some of its pods have no sidecar, and the others accept only mTLS: set their ports to PERMISSIVE until all have one", [input.service]),
+} if {
+	input.some_without_sidecar == "yes"
+	input.headless == true
+	input.clients_refused == false
+	input.mtls == "strict"
+	input.in_mesh != "no"
+	input.client_tls in {"none", "unknown"}
 }

@@ -55,3 +55,14 @@ test_headless_without_destination_rule_reports_strict_pods_once if {
 	some finding in found
 	not finding.severity
 }
+
+test_headless_without_destination_rule_advises_permissive_while_a_sidecar_is_missing if {
+	every tls in {"none", "unknown"} {
+		found := headless_without_destination_rule_findings({"client_tls": tls, "some_without_sidecar": "yes", "lacks_destination_rule": true})
+		count(found) == 1
+		some finding in found
+		contains(finding.message, "PERMISSIVE")
+		not finding.fix
+	}
+	count(headless_without_destination_rule_findings({"mtls": "permissive", "some_without_sidecar": "yes", "lacks_destination_rule": true})) == 0
+}

@@ -21,7 +21,8 @@ package sluice.mesh
 #     rule is less strict. For a port with its own TLS, the rule only reports a missing policy,
 #     with severity info.
 #   fix: |
-#     Set mtls.mode to STRICT. If the namespace-wide or mesh-wide policy is DISABLE, change that
+#     Wait until all the pods are in the mesh, and then
+#     set mtls.mode to STRICT. If the namespace-wide or mesh-wide policy is DISABLE, change that
 #     policy: clients follow it, so making only these pods STRICT would reset their connections.
 #     If the mesh has enableAutoMtls: false, first add a DestinationRule with ISTIO_MUTUAL for
 #     each Service. If there is no policy, or a PERMISSIVE one for the namespace or mesh, a

@@ -35,7 +35,7 @@ package sluice.mesh
 #     In a StatefulSet, advertise the pod's DNS name under its headless Service, such as
 #     kafka-0.kafka-headless.events.svc.cluster.local. Pods of a Deployment have no such name.
 #     Keep advertising the pod IP there, and add a headless Service that lists the port with a
-#     tcp- name, plus a DestinationRule with ISTIO_MUTUAL for it.
+#     tcp- name, plus a DestinationRule with ISTIO_MUTUAL for it once all pods have a sidecar.
 #   versions: All Istio versions, with STRICT mTLS.
 #   source: https://github.com/istio/istio/issues/26791
 findings contains {
