@@ -52,6 +52,8 @@ var restartScenarios = []struct {
 		"it evicts no broker while an ACL hides a topic; it then carries out the plan, and ZooKeeper holds one election, when its leader restarts last"},
 	{"Three dedicated controllers", restartControllers,
 		"it waits for a PodDisruptionBudget, and then applies a new template under `OnDelete`, the leader last"},
+	{"Three combined nodes that join the mesh", restartIntoTheMesh,
+		"under STRICT it refuses before the first eviction; under PERMISSIVE it adds the sidecars; it refuses to remove them while a DestinationRule requires mTLS"},
 }
 
 func TestSafeRestart(t *testing.T) {
