@@ -37,10 +37,17 @@ func (c *Cluster) modeChangeOf(ctx context.Context, pod, next *workload.Workload
 	return change
 }
 
+// injectorName ends the names of the webhooks of Istio's injector.
+const injectorName = "sidecar-injector.istio.io"
+
+func (c *Cluster) hasInjector() bool {
+	return slices.ContainsFunc(c.hooks(), func(h hook) bool { return strings.HasSuffix(h.Name, injectorName) })
+}
+
 // injectsByDefault reports whether Istio's enableNamespacesByDefault gives a pod a sidecar without any label.
 func (c *Cluster) injectsByDefault(template *document.Node, namespace string) bool {
 	return !template.At("spec", "hostNetwork").IsTrue() && slices.ContainsFunc(c.hooks(), func(h hook) bool {
-		return strings.HasSuffix(h.Name, "auto.sidecar-injector.istio.io") &&
+		return h.Name == "auto."+injectorName &&
 			h.excludedBy(c.namespaces[namespace].labels, surroundings.Labels(template.At("metadata", "labels"))) == ""
 	})
 }

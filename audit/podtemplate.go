@@ -119,8 +119,13 @@ func (p *planner) compareAll(ctx context.Context, w *workload.Workload, pods []*
 // compareModes adds the pods that would gain or lose a sidecar, whether or not Sluice would change them.
 func (p *planner) compareModes(ctx context.Context, t *podTemplate, w *workload.Workload, pods []*workload.Workload) {
 	for _, pod := range pods {
-		if change := p.cluster.modeChangeOf(ctx, pod, w, p.state); change != nil && change.needsRestart() {
-			t.mode, t.undoMode = change, change.undo(ctx, p.cluster.namespaces[w.Object.Namespace].labels)
+		change := p.cluster.modeChangeOf(ctx, pod, w, p.state)
+		if change == nil || !change.needsRestart() {
+			continue
+		}
+		t.mode, t.undoMode = change, change.undo(ctx, p.cluster.namespaces[w.Object.Namespace].labels)
+		// Without an injector, the label alone is no reason to restart: the plan would never be done.
+		if change.from == mesh.SidecarMode || p.cluster.hasInjector() {
 			t.step.Pods, t.step.due = appendNew(t.step.Pods, pod.Object.Name), appendNew(t.step.due, pod.Object.Name)
 		}
 	}

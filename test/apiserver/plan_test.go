@@ -47,7 +47,8 @@ func TestPlanListsWhatARestartWouldChangeInASafeOrder(t *testing.T) {
 	if want := "sluice restart -n " + namespace + " statefulset/a-kafka"; steps[1].Commands[0] != want {
 		t.Errorf("%q", steps[1].Commands)
 	}
-	if !strings.Contains(steps[0].Back[0], "sluice.dev/mode=off") || !strings.HasSuffix(steps[0].Back[1], "statefulset/zookeeper --all") {
+	if back := steps[0].Back; len(back) != 3 || !strings.HasSuffix(back[0], " istio-injection-") ||
+		!strings.Contains(back[1], "sluice.dev/mode=off") || !strings.HasSuffix(back[2], "statefulset/zookeeper --all") {
 		t.Errorf("%q", steps[0].Back)
 	}
 
