@@ -39,11 +39,11 @@ func readBaseline(name string) (*baseline, error) {
 }
 
 // restart begins a pass over the files of an environment.
-func (b *baseline) restart(environment string) {
+func (b *baseline) restart(environment *app.Environment) {
 	if b.Pass == nil {
 		return
 	}
-	if earlier, err := known.ParseFor(b.text, environment); err == nil { // readBaseline has reported an error
+	if earlier, err := known.ParseFor(b.text, environment.Name, app.NamesOf(environment.Others)); err == nil { // readBaseline has reported an error
 		b.unverified, b.Pass, b.asWritten = max(b.unverified, b.Unverified), earlier.NewPass(), nil
 	}
 }

@@ -153,7 +153,7 @@ func sourceLineOf(f *verdict.Finding) sourceLine { return sourceLine{f.Rule, f.F
 // startPass prepares the baseline for an environment. Earlier versions read a directory without rendering it,
 // so their entries have the names of the objects as they are written, and are matched against those.
 func (c *checkOptions) startPass(ctx context.Context, environment *app.Environment) error {
-	c.known.restart(environment.Name)
+	c.known.restart(environment)
 	if c.known.Pass == nil || !c.known.Unrendered {
 		return nil
 	}
@@ -172,7 +172,7 @@ func (c *checkOptions) startPass(ctx context.Context, environment *app.Environme
 		}
 		return nil
 	})
-	c.known.restart(environment.Name)
+	c.known.restart(environment)
 	c.known.asWritten = asWritten
 	return err
 }

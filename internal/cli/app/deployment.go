@@ -24,7 +24,7 @@ func (a *App) Deployment(ctx context.Context, arguments []string) (*Deployment, 
 	d, err := a.deployment(ctx, arguments)
 	if err == nil && d.Environment == nil {
 		a.Unread().Add("", unread.Item{
-			File: arguments[0], Message: "the environments " + strings.Join(namesOf(d.several), ", ") + " were read together, and without rendering", Remedy: "select one with --env",
+			File: arguments[0], Message: "the environments " + strings.Join(NamesOf(d.several), ", ") + " were read together, and without rendering", Remedy: "select one with --env",
 		})
 	}
 	return d, err
@@ -70,7 +70,7 @@ func (a *App) deployment(ctx context.Context, arguments []string) (*Deployment, 
 func (d *Deployment) Ambiguity(files []string) error {
 	for _, in := range d.Inputs {
 		if slices.Contains(files, in.Name) && slices.ContainsFunc(d.several, func(e *Environment) bool { return !e.Has(in) }) {
-			return fmt.Errorf("%s is only in some of the environments %s; select one with --env, which leaves out the others", in.Name, strings.Join(namesOf(d.several), ", "))
+			return fmt.Errorf("%s is only in some of the environments %s; select one with --env, which leaves out the others", in.Name, strings.Join(NamesOf(d.several), ", "))
 		}
 	}
 	return nil

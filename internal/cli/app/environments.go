@@ -69,7 +69,7 @@ func (a *App) Environments(ctx context.Context, inputs []*Input) ([]*Environment
 	if err != nil || a.environment == "" {
 		return found, err
 	}
-	wanted, names := discovery.Canonical(a.environment), namesOf(found)
+	wanted, names := discovery.Canonical(a.environment), NamesOf(found)
 	var all []*Environment
 	for _, selects := range []func(e *Environment) bool{
 		func(e *Environment) bool { return e.Name == a.environment },
@@ -91,7 +91,8 @@ func (a *App) Environments(ctx context.Context, inputs []*Input) ([]*Environment
 	return all, nil
 }
 
-func namesOf(all []*Environment) (names []string) {
+// NamesOf returns the names of environments.
+func NamesOf(all []*Environment) (names []string) {
 	for _, e := range all {
 		names = append(names, e.Name)
 	}

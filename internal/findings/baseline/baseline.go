@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/verdict"
@@ -40,8 +41,9 @@ type Entry struct {
 }
 
 // in returns the finding as it is in an environment, or nil. All of them apply to an input without environments.
-func (e *Entry) in(environment string) *verdict.Finding {
-	at := slices.IndexFunc(e.Environments, func(one Occurrence) bool { return one.Name == environment })
+// names are those that the environment has in the report.
+func (e *Entry) in(environment string, names []string) *verdict.Finding {
+	at := slices.IndexFunc(e.Environments, func(one Occurrence) bool { return slices.Contains(names, one.Name) })
 	switch {
 	case at >= 0:
 		e.Object, e.About = e.Environments[at].Object, e.Environments[at].About
@@ -49,6 +51,27 @@ func (e *Entry) in(environment string) *verdict.Finding {
 		return nil
 	}
 	return &e.Finding
+}
+
+// namesOf returns the names that an environment has in a report. If the report does not know it, it takes the place
+// of those that are gone: of prod for prod-eu, of dev/shop for dev, or else of all of them.
+func namesOf(environment string, others []string, entries []Entry) []string {
+	var gone []string
+	for i := range entries {
+		for _, one := range entries[i].Environments {
+			if one.Name == environment {
+				return []string{environment}
+			}
+			if !slices.Contains(others, one.Name) && !slices.Contains(gone, one.Name) {
+				gone = append(gone, one.Name)
+			}
+		}
+	}
+	related := slices.DeleteFunc(slices.Clone(gone), func(name string) bool { return !strings.Contains(name, environment) && !strings.Contains(environment, name) })
+	if len(related) > 0 {
+		return related
+	}
+	return gone
 }
 
 // scope is a rule and an object, in any version of its API.
@@ -102,10 +125,11 @@ func (l level) compare(other level) int {
 }
 
 // Parse reads a report of `sluice check -o json`, from any version.
-func Parse(data []byte) (*Baseline, error) { return ParseFor(data, "") }
+func Parse(data []byte) (*Baseline, error) { return ParseFor(data, "", nil) }
 
 // ParseFor is like Parse, but omits the findings of other environments, which must not hide one in this.
-func ParseFor(data []byte, environment string) (*Baseline, error) {
+// others names the other environments of the input.
+func ParseFor(data []byte, environment string, others []string) (*Baseline, error) {
 	var report struct {
 		Findings *[]Entry        `json:"findings"`
 		Unread   json.RawMessage `json:"unread"`
@@ -117,8 +141,9 @@ func ParseFor(data []byte, environment string) (*Baseline, error) {
 		return nil, errors.New("the findings field is missing")
 	}
 	b := &Baseline{map[itemKey][]level{}, map[scope][]keyedItem{}, map[scope][]*oldEntry{}, report.Unread == nil}
+	names := namesOf(environment, others, *report.Findings)
 	for i := range *report.Findings {
-		finding := (*report.Findings)[i].in(environment)
+		finding := (*report.Findings)[i].in(environment, names)
 		if finding == nil {
 			continue
 		}
