@@ -39,11 +39,7 @@ func (q *options) environments(ctx context.Context) (all []*environment, problem
 		return nil, nil, err
 	}
 	deployed := app.Deployed(found)
-	for _, one := range found {
-		if !slices.Contains(deployed, one) {
-			q.Warn(fmt.Errorf("the manifests that kustomizations, Flux or Argo CD leave out count as not deployed; --env %s includes them", one.Name))
-		}
-	}
+	q.WarnOfUndeployed(found)
 	q.Use(deployed...)
 	for _, one := range deployed {
 		inputs := one.Inputs()

@@ -33,7 +33,7 @@ func (o *applyOptions) checkWanted(wanted *inventory.Set) error {
 	case len(wanted.Doubts) > 0:
 		return errors.New("nothing was changed, because the files may not declare what you expect; resolve the warnings above")
 	case len(outside) > 0:
-		return fmt.Errorf("nothing was changed, because neither Flux nor Argo CD deploys the ACLs in %s; to apply them, name each as an argument too, or else skip it with --exclude",
+		return fmt.Errorf("nothing was changed, because no Flux Kustomization, Application or overlay deploys the ACLs in %s; to apply them, name each as an argument too, or else skip it with --exclude",
 			inventory.Abbreviate(outside))
 	case len(wanted.Bindings) == 0 && !o.allowEmpty:
 		return errors.New("nothing was changed, because the files have no ACLs; if that is intended, pass --allow-empty")

@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/internal/files/fieldtable"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -52,6 +53,7 @@ func Grants(ctx context.Context, root *document.Node, namespace string, state su
 		g.PasswordSecret, g.PasswordKey = password.Get("name").Text(), password.Get("key").Text()
 		g.add(strimziACLs(in), (*acl).bindings)
 		g.checkRules(root.At("spec", "authorization"))
+		g.doubtFields(root, `spec.authentication spec.authorization.acls spec.authorization.type spec.quotas spec.template`)
 		g.Conditions.Reconciled = true
 		g.Conditions.Suspend(&g.ACLs, aclsource.StrimziPending(root))
 	case surroundings.KoperatorUser:
@@ -59,6 +61,7 @@ func Grants(ctx context.Context, root *document.Node, namespace string, state su
 		g.add(koperatorACLs(ctx, in, state), (*acl).koperatorBindings)
 		g.fail(root.At("spec", "topicGrants"), aclsource.RequireList(root.At("spec", "topicGrants")))
 		g.Conditions.Suspend(&g.ACLs, aclsource.KoperatorPending(root))
+		g.doubtFields(root, fieldtable.Below("spec", `annotations clusterRef createCert dnsNames expirationSeconds includeJKS pkiBackendSpec secretName topicGrants`))
 	case supertubesACL:
 		g.Cluster = koperatorClusterName(in)
 		g.Unreadable = errors.New("the permissions of a KafkaACL's roles are unknown" + aclsource.ListHint)
@@ -77,6 +80,17 @@ func Grants(ctx context.Context, root *document.Node, namespace string, state su
 func (g *ACLSource) fail(at *document.Node, err error) {
 	if g.Unreadable == nil && err != nil {
 		g.At, g.Unreadable = cmp.Or(at, g.At), err
+	}
+}
+
+// doubtFields records a doubt if a user has no ACL and an unknown field, which may be its misspelled or misplaced rules.
+func (g *ACLSource) doubtFields(root *document.Node, known string) {
+	if len(g.ACLs)+len(g.Conditions.Uncertain) > 0 {
+		return
+	}
+	for _, path := range fieldtable.New(known, `apiVersion kind metadata status`, ``).Unmodeled(root) {
+		g.Conditions.Doubts = append(g.Conditions.Doubts, fmt.Errorf("it has no ACLs, and the unknown field %q; check its spelling and indentation", path))
+		return
 	}
 }
 

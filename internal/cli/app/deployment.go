@@ -58,6 +58,9 @@ func (a *App) deployment(ctx context.Context, arguments []string) (*Deployment, 
 	if err != nil {
 		return nil, err
 	}
+	if a.Writes {
+		a.WarnOfUndeployed(all)
+	}
 	if all = Deployed(all); len(all) > 1 {
 		return &Deployment{Inputs: inputs, several: all}, nil
 	}
@@ -70,13 +73,21 @@ func (a *App) deployment(ctx context.Context, arguments []string) (*Deployment, 
 func (d *Deployment) Ambiguity(files []string) error {
 	for _, in := range d.Inputs {
 		if slices.Contains(files, in.Name) && slices.ContainsFunc(d.several, func(e *Environment) bool { return !e.Has(in) }) {
-			return fmt.Errorf("%s is only in some of the environments %s; select one with --env, which leaves out the others", in.Name, strings.Join(NamesOf(d.several), ", "))
+			return fmt.Errorf("%s is only in some of the environments %s; select one with --env, which leaves out the others", in.shownName(), strings.Join(NamesOf(d.several), ", "))
 		}
 	}
 	return nil
 }
 
-// Outside returns those of some files that were found next to what Flux or Argo CD deploys, and that neither deploys.
+// shownName returns the directory for rendered manifests, whose kustomization may be generated.
+func (in *Input) shownName() string {
+	if in.rendered && in.Found && in.part != nil {
+		return in.part.Name
+	}
+	return in.Name
+}
+
+// Outside returns those of some files that were found next to what Flux, Argo CD or overlays deploy, and that none of them deploys.
 func (d *Deployment) Outside(files []string) (names []string) {
 	if e := d.Environment; e != nil && (e.Undeclared || e.Unlisted) {
 		return nil // --env has asked for them

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -18,7 +17,6 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
-	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/discovery"
 )
 
@@ -31,7 +29,7 @@ var ManifestExtensions = []string{"yaml", "yml", "json"}
 func (a *App) Inputs(arguments []string) []*Input {
 	var all []*Input
 	seen := map[inputKey]*Input{}
-	var skipped []string
+	var skipped []skippedEntry
 	count := 0
 	add := func(in *Input) {
 		switch key := (inputKey{filepath.Clean(in.Name), in.rendered}); {
@@ -53,65 +51,17 @@ func (a *App) Inputs(arguments []string) []*Input {
 			a.directories = append(a.directories, argument)
 		}
 		a.walk(argument, argument, add, func(path string, entry fs.DirEntry) {
-			if mayHoldManifests(path, entry) {
-				skipped = append(skipped, path)
+			if !slices.ContainsFunc(arguments, func(argument string) bool { return filepath.Clean(argument) == path }) {
+				skipped = append(skipped, skippedEntry{path, entry})
 			}
 		})
 		if count == before {
 			add(&Input{Name: argument, Failed: a.emptyDirectoryError(argument)})
 		}
 	}
-	a.noteSkipped(slices.DeleteFunc(skipped, func(path string) bool {
-		return slices.ContainsFunc(arguments, func(argument string) bool { return filepath.Clean(argument) == path })
-	}))
+	a.noteSkipped(skipped)
 	markPatches(all)
 	return all
-}
-
-// hiddenManifests are the hidden directories in which projects keep manifests.
-var hiddenManifests = []string{".k8s", ".kubernetes", ".helm", ".deploy", ".manifests", ".kustomize", ".argocd", ".flux"}
-
-// mayHoldManifests selects the skipped entries of a directory that are listed.
-func mayHoldManifests(path string, entry fs.DirEntry) bool {
-	return entry.IsDir() || unread.ToolOf(path) != "" || PacksManifests(entry.Name()) || linksToDirectory(path, entry)
-}
-
-// PacksManifests reports whether a file name is that of an archive or a compressed manifest.
-func PacksManifests(name string) bool {
-	inner, packed := input.Packed(name)
-	return packed && (inner == "" || isManifest(inner))
-}
-
-// noteSkipped lists archives, compressed manifests, hidden directories, links to directories and the files of other tools.
-// The package of a chart's dependency is read with that chart.
-func (a *App) noteSkipped(paths []string) {
-	for _, path := range paths {
-		if _, err := os.Stat(filepath.Join(path, "..", "..", "Chart.yaml")); err == nil && filepath.Base(filepath.Dir(path)) == "charts" {
-			continue
-		}
-		if unread.ToolOf(path) != "" {
-			if item, ok := unread.OfProgram(path, readQuietly(path).Data); ok {
-				a.Unread().Add("", item)
-			}
-			continue
-		}
-		item := unread.Item{File: path, Message: "an archive or compressed file in a directory is not read", Remedy: "unpack or name it, or skip it with --exclude", Skipped: true}
-		if inner, packed := input.Packed(path); strings.HasPrefix(filepath.Base(path), ".") {
-			item.Message, item.Remedy, item.Scope = "a hidden directory is not read", "name it too, or skip it with --exclude", unread.Anything("")
-		} else if !packed {
-			item.Message, item.Remedy, item.Scope = "a link to a directory is not followed", "name it too, or skip it with --exclude", unread.Anything("")
-			if target, err := filepath.EvalSymlinks(path); err != nil || slices.ContainsFunc(a.directories, func(top string) bool { return IsWithin(target, top) }) {
-				item.Scope = unread.Scope{Certain: true} // its files are read under their own names
-			}
-		} else if inner != "" {
-			item.Scope = unread.OfText(readQuietly(path).Data, a.Namespace)
-		} else if item.Scope = unread.Anything(""); filepath.Ext(path) == ".tgz" {
-			item.Policies = false // a chart package, which is rendered if something installs it
-		}
-		if !slices.ContainsFunc(slices.Collect(maps.Values(a.copies)), func(local string) bool { return absolute(local) == absolute(path) }) {
-			a.Unread().Add("", item)
-		}
-	}
 }
 
 // FilesBelow returns the regular files with a wanted name in the directories among arguments, and
@@ -119,9 +69,11 @@ func (a *App) noteSkipped(paths []string) {
 func (a *App) FilesBelow(arguments []string, wanted func(name string) bool) (files, links []string) {
 	for _, argument := range arguments {
 		a.walk(argument, argument, func(*Input) {}, func(path string, entry fs.DirEntry) {
-			if linksToDirectory(path, entry) {
+			switch {
+			case strings.HasPrefix(entry.Name(), "."):
+			case linksToDirectory(path, entry):
 				links = append(links, path)
-			} else if wanted(entry.Name()) && !(&Input{Name: path}).ReadsOnce() {
+			case wanted(entry.Name()) && !(&Input{Name: path}).ReadsOnce():
 				files = append(files, path)
 			}
 		})
@@ -139,7 +91,7 @@ func (a *App) emptyDirectoryError(directory string) error {
 }
 
 // walk calls found for each manifest under directory, which is top or a descendant of it, and other
-// for the remaining files. It skips hidden and excluded entries. It follows symbolic links to files
+// for the remaining entries, such as hidden ones. It skips excluded entries. It follows symbolic links to files
 // but not to directories, which could form a cycle or leave the tree.
 func (a *App) walk(top, directory string, found func(*Input), other func(path string, entry fs.DirEntry)) {
 	entries, err := os.ReadDir(directory)
@@ -150,9 +102,8 @@ func (a *App) walk(top, directory string, found func(*Input), other func(path st
 		path := filepath.Join(directory, entry.Name())
 		switch {
 		case a.excluded.match(top, path):
-		case entry.IsDir() && slices.Contains(hiddenManifests, entry.Name()):
+		case strings.HasPrefix(entry.Name(), "."), entry.IsDir() && isAbsentSubmodule(path):
 			other(path, entry)
-		case strings.HasPrefix(entry.Name(), "."):
 		case entry.IsDir():
 			a.walk(top, path, found, other)
 		case (isManifest(entry.Name()) || overlay.IsKustomization(path)) && !linksToDirectory(path, entry):
@@ -240,16 +191,22 @@ func (p *patterns) matchWhole(name string) bool {
 	return slices.ContainsFunc(*p, func(one *glob.Pattern) bool { return one.Match(name) })
 }
 
-// isExcluded reports whether --exclude covers a file in a directory argument, or a directory that it is in.
+// isExcluded reports whether --exclude covers a file, or a directory that it is in. One that is only referred to
+// from the arguments must be given as messages name it.
 func (a *App) isExcluded(name string) bool {
-	return len(a.excluded) > 0 && slices.ContainsFunc(a.directories, func(top string) bool {
-		for path := name; IsWithin(path, top) && !IsWithin(top, path); path = filepath.Dir(path) {
-			if a.excluded.match(top, path) {
-				return true
-			}
-		}
+	if len(a.excluded) == 0 {
 		return false
-	})
+	}
+	for path := name; path != filepath.Dir(path); path = filepath.Dir(path) {
+		inArgument := func(top string) bool {
+			return IsWithin(path, top) && !IsWithin(top, path) && a.excluded.match(top, path)
+		}
+		aboveArgument := func(top string) bool { return IsWithin(top, path) }
+		if slices.ContainsFunc(a.directories, inArgument) || a.excluded.matchWhole(filepath.ToSlash(path)) && !slices.ContainsFunc(a.directories, aboveArgument) {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *patterns) Set(text string) error {

@@ -156,6 +156,16 @@ func Deployed(all []*Environment) []*Environment {
 	return slices.DeleteFunc(slices.Clone(all), func(one *Environment) bool { return one.Unlisted || one.Undeclared })
 }
 
+// WarnOfUndeployed names the environments that Deployed omits.
+func (a *App) WarnOfUndeployed(all []*Environment) {
+	deployed := Deployed(all)
+	for _, one := range all {
+		if !slices.Contains(deployed, one) {
+			a.Warn(fmt.Errorf("the manifests that kustomizations, Flux or Argo CD leave out count as not deployed; --env %s includes them", one.Name))
+		}
+	}
+}
+
 // Uses reports whether a file is one of those that the environment deploys or renders.
 func (e *Environment) Uses(name string) bool {
 	return slices.ContainsFunc(e.Parts, func(p *discovery.Part) bool {

@@ -53,6 +53,13 @@ func (r *Review) Excuses(in *Input, file *document.File) bool {
 		return false
 	case chart != "":
 		item.File, item.Message, item.Remedy = filepath.Join(chart, "Chart.yaml"), "the templates of this chart were not rendered", "pass the output of helm template "+chart
+	case input.IsLFSPointer(file.Data) && in.Found && !in.IsListed():
+		item.Message, item.Remedy = "this file is a Git LFS pointer", "run git lfs pull, or skip it with --exclude"
+		if filepath.Ext(in.Name) != ".json" {
+			item.Scope = unread.Anything("")
+		}
+		r.app.Unread().Add(r.environment, item)
+		return true
 	case in.IsForeign(file) && (input.IsYAML(file.Data) || unread.ToolOf(in.Name) != ""):
 		return true
 	case in.IsForeign(file) && !isTemplate(file):
@@ -78,6 +85,9 @@ const maxUnread = 5
 // noteUnread lists a document that looks like a manifest, but has content that is not checked. count is the
 // number of items about its file.
 func (r *Review) noteUnread(in *Input, doc *document.Document, count *int) {
+	if item, ok := unread.OfRepeated(doc, r.app.Namespace); ok && doc.Root.Get("kind") != nil {
+		r.app.Unread().Add(r.environment, item)
+	}
 	node, message, remedy := unchecked(in, doc.Root)
 	if node == nil {
 		return

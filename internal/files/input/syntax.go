@@ -26,5 +26,8 @@ var objectFields = regexp.MustCompile(`(?m)^(kind|metadata):`)
 
 // MayBeManifest is false for a well-formed text that is something else.
 func MayBeManifest(text []byte) bool {
-	return bytes.Contains(text, []byte("apiVersion")) || objectFields.Match(text) || !IsYAML(text)
+	return bytes.Contains(text, []byte("apiVersion")) || objectFields.Match(text) || IsLFSPointer(text) || !IsYAML(text)
 }
+
+// IsLFSPointer reports whether a text is what a checkout without Git LFS has in the place of a file.
+func IsLFSPointer(text []byte) bool { return bytes.HasPrefix(text, []byte("version https://git-lfs.")) }

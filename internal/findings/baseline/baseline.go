@@ -67,7 +67,9 @@ func namesOf(environment string, others []string, entries []Entry) []string {
 			}
 		}
 	}
-	related := slices.DeleteFunc(slices.Clone(gone), func(name string) bool { return !strings.Contains(name, environment) && !strings.Contains(environment, name) })
+	related := slices.DeleteFunc(slices.Clone(gone), func(name string) bool {
+		return !strings.Contains(name, environment) && !strings.Contains(environment, name)
+	})
 	if len(related) > 0 {
 		return related
 	}

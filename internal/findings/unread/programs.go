@@ -1,14 +1,16 @@
 package unread
 
 import (
+	"bytes"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
 var (
 	jsonnetObjects   = pattern(`apiVersion|\bkind\b|\bimport\b`)
 	terraformObjects = pattern(`"(helm_release|(kubernetes|kubectl|kustomization|argocd|flux|kafka|confluent)_\w+)"`)
-	helmfileCharts   = pattern(`(?m)^[ -]*chart: *["']?([^\s"']+)`)
+	installedCharts  = pattern(`(?m)\bchart *[:=] *["']?([^\s"']+)`)
 	helmfileIncludes = pattern(`(?m)^(helmfiles|bases):`)
 )
 
@@ -22,6 +24,8 @@ func ToolOf(name string) string {
 	case !strings.Contains(base, ".yaml") && !strings.Contains(base, ".yml"):
 	case strings.HasPrefix(base, "helmfile"), filepath.Base(filepath.Dir(name)) == "helmfile.d":
 		return "helmfile"
+	case slices.Contains([]string{".j2", ".jinja", ".jinja2", ".tmpl", ".tpl", ".gotmpl", ".template", ".erb"}, filepath.Ext(base)):
+		return "template"
 	}
 	return ""
 }
@@ -39,15 +43,24 @@ func OfProgram(name string, text []byte) (item Item, ok bool) {
 	case "Terraform":
 		item.Message, item.Remedy = "what this Terraform file deploys was not read", "pass those manifests instead, and skip it with --exclude"
 		item.Access = false // the ACL commands recognize its resources for ACLs
+		item.addCharts(text)
 		return item, item.Matters() || terraformObjects().Match(text)
+	case "template":
+		item.Message, item.Remedy, item.Scope = "this template was not rendered", "pass its output, or skip it with --exclude", OfText(text, "")
+		return item, bytes.Contains(text, []byte("apiVersion"))
 	}
 	item.Message, item.Remedy = "the releases of this helmfile were not rendered", "pass the output of helmfile template instead, and skip it with --exclude"
-	charts := helmfileCharts().FindAllSubmatch(text, -1)
-	for _, chart := range charts {
-		item.Scope = item.Join(OfChart(string(chart[1]), nil, ""))
-	}
-	if len(charts) == 0 || helmfileIncludes().Match(text) {
+	if !item.addCharts(text) || helmfileIncludes().Match(text) {
 		item.Scope = Anything("")
 	}
 	return item, true
+}
+
+// addCharts widens the scope by the charts that a text installs, and reports whether there are any.
+func (i *Item) addCharts(text []byte) bool {
+	charts := installedCharts().FindAllSubmatch(text, -1)
+	for _, chart := range charts {
+		i.Scope = i.Join(OfChart(string(chart[1]), nil, ""))
+	}
+	return len(charts) > 0
 }

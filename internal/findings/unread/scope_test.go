@@ -44,6 +44,7 @@ func TestProgramsAreListedIfTheyCouldDeploySomething(t *testing.T) {
 	}{
 		{"network.tf", `resource "aws_vpc" "main" {}`, false, false},
 		{"apps.tf", `resource "helm_release" "shop" {}`, true, false},
+		{"guard.tf", "resource \"helm_release\" \"a\" {\n  chart = \"guard\"\n}", true, true},
 		{"rules.tf", `resource "kubernetes_network_policy_v1" "closed" {}`, true, true},
 		{"colors.libsonnet", `{ red: 1 }`, false, false},
 		{"gate.jsonnet", `{ kind: 'AuthorizationPolicy' }`, true, true},

@@ -1,20 +1,14 @@
 package discovery
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
-	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-
-	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
@@ -124,73 +118,6 @@ func (d *discovery) generateMatrix(ctx context.Context, c *declaration, generato
 			maps.Copy(combined, outer[i])
 			all = append(all, combined)
 		}
-	}
-	return all, err
-}
-
-func (d *discovery) generateFromGit(ctx context.Context, c *declaration, git *document.Node) (all []parameters, err error) {
-	url, entries := git.Get("repoURL").Text(), slices.Concat(git.Get("directories").Items(), git.Get("files").Items())
-	wantsFiles := len(git.Get("files").Items()) > 0
-	var root, fixed string
-	for _, entry := range entries {
-		fixed = path.Dir(entry.Get("path").Text()[:strings.IndexAny(entry.Get("path").Text()+"*", "*?[{")] + "x")
-		if found := d.locate(c, url, fixed); found != "" {
-			root = filepath.Clean(strings.TrimSuffix(found, filepath.FromSlash("/"+fixed)))
-			break
-		}
-	}
-	if root == "" {
-		return nil, fmt.Errorf("%s was not read", path.Join(sandbox.BareURL(url), fixed))
-	}
-	selected := func(below string, exclude bool) bool {
-		return slices.ContainsFunc(entries, func(entry *document.Node) bool {
-			pattern := path.Clean(entry.Get("path").Text())
-			return entry.Get("exclude").IsTrue() == exclude && (matches(pattern, below, '/') || wantsFiles && matches(pattern, below))
-		})
-	}
-	err = filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() && name != root && strings.HasPrefix(entry.Name(), ".") {
-			return cmp.Or(err, fs.SkipDir)
-		}
-		below, _ := filepath.Rel(root, name)
-		if below = filepath.ToSlash(below); name == root || entry.IsDir() == wantsFiles || !selected(below, false) || d.Excluded(d.display(name)) {
-			return nil
-		}
-		if selected(below, true) {
-			if !wantsFiles {
-				d.declarePath(c.in, name)
-			}
-			return nil
-		}
-		found := parameters{}
-		if wantsFiles {
-			if !d.contains(name) {
-				return fmt.Errorf("%s: %w", below, sandbox.ErrOutside)
-			}
-			if err := yaml.Unmarshal(d.file(name).Data, &found); err != nil || found == nil {
-				d.noteSyntax(name)
-				return fmt.Errorf("%s does not hold one set of parameters", below)
-			}
-			below = path.Dir(below)
-		}
-		about := parameters{"path": below, "basename": path.Base(below), "basenameNormalized": sandbox.Normalize(path.Base(below)), "segments": strings.Split(below, "/")}
-		about["filename"], about["filenameNormalized"] = entry.Name(), sandbox.Normalize(entry.Name())
-		if git.Get("pathParamPrefix") == nil {
-			found["path"] = about
-		} else {
-			found[git.Get("pathParamPrefix").Text()] = parameters{"path": about}
-		}
-		all = append(all, found)
-		return nil
-	})
-	if err != nil || git.Get("values") == nil {
-		return all, err
-	}
-	filled, err := d.fill(ctx, c, git.Get("values"), all)
-	for i, node := range filled {
-		var values parameters
-		decode(node, &values)
-		all[i]["values"] = values
 	}
 	return all, err
 }

@@ -177,6 +177,7 @@ func (d *discovery) kustomization(build *sandbox.Kustomization) *Part {
 	for i, k := range tree {
 		p.uses = slices.Concat(p.uses, []string{k.File}, k.Patches, k.Configs, k.Inputs)
 		changes = changes || k.Transforms || (i > 0 || p.Kind == Kustomization) && d.isInvalid(k.File)
+		p.Unread = append(p.Unread, d.repeatedIn(k.File)...)
 		if !k.Component {
 			p.bases = append(p.bases, k.Resources...)
 		}
@@ -203,6 +204,21 @@ func (d *discovery) kustomization(build *sandbox.Kustomization) *Part {
 // render makes a part one that is built, even if it only lists manifests.
 func (p *Part) render(build *sandbox.Kustomization) {
 	p.job, p.Files, p.Written = &sandbox.Job{Kustomization: build}, nil, append(p.Written, p.Files...)
+}
+
+// repeatedIn returns an item if a kustomization file has a field twice, of which kustomize drops the first.
+func (d *discovery) repeatedIn(path string) []unread.Item {
+	file := document.NewFile(d.display(path), d.file(path).Data)
+	for doc, err := range document.Read(file) {
+		if err != nil || d.Excluded(file.Name) {
+			break
+		}
+		if item, ok := unread.OfRepeated(doc, ""); ok {
+			item.Remedy, item.Scope = "join the two", unread.Anything("")
+			return []unread.Item{item}
+		}
+	}
+	return nil
 }
 
 // isInvalid reports whether kustomize rejects a kustomization file, or it may not be read.

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // grouping sorts the parts that are deployed into environments.
@@ -236,10 +238,16 @@ func agreedName(parts []*Part, name func(*Part) string) (agreed string) {
 }
 
 // markOutside finds the parts that are in one argument with declared paths, and outside all of them. The files of
-// a cluster directory are applied when its Flux or Argo CD is set up.
+// a cluster directory are applied when its Flux or Argo CD is set up. It also finds those that no overlay lists, in
+// a directory from which overlays select.
 func (g *grouping) markOutside() {
-	declaring, starts := map[string]bool{}, map[string]bool{}
+	declaring, starts, selected := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for _, p := range g.listed {
+		for _, base := range p.bases {
+			if parent := filepath.Dir(base); p.Kind == Kustomization && !input.IsWithin(filepath.Dir(p.path), parent) && !input.IsWithin(parent, filepath.Dir(p.path)) {
+				selected[parent] = true
+			}
+		}
 		if p.by != nil && p.isManaged() && p.by.kind() != "HelmRelease" && (p.Kind != Missing || p.values == nil) {
 			declaring[g.argumentOf(p.root.path)], starts[g.stages[p.root].path] = true, true
 		}
@@ -248,6 +256,7 @@ func (g *grouping) markOutside() {
 		owner := p.owner()
 		top := g.argumentOf(owner.path)
 		start := g.stages[owner].path
-		p.Outside = !p.isManaged() && top != "" && declaring[top] && !g.isNamed(owner.path) && !owner.asGiven && (start == "" || !starts[start])
+		passedOver := start == "" && slices.ContainsFunc(g.steps(owner.path, false), func(one step) bool { return selected[one.path] })
+		p.Outside = !p.isManaged() && top != "" && !g.isNamed(owner.path) && !owner.asGiven && (passedOver || declaring[top] && (start == "" || !starts[start]))
 	}
 }

@@ -56,7 +56,7 @@ func (d *discovery) follow(ctx context.Context, p *Part) (parts []*Part) {
 	for _, found := range d.objects(p, mayDeclare) {
 		c := &declaration{object: found, at: found.doc.Position(found.Node)}
 		key := followedKey{p.root, p.destination + string(c.AppendJSON(nil))}
-		if d.followed[key] || c.Get("spec") == nil {
+		if d.noteOutline(p, c); d.followed[key] || c.Get("spec") == nil {
 			continue
 		}
 		if d.followed[key] = true; len(d.parts)+len(parts) > maxParts+len(d.Sources) {

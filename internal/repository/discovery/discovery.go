@@ -94,6 +94,7 @@ func Discover(ctx context.Context, options Options) []*Environment {
 		unset: map[string]bool{}, broken: map[string]error{}, invalid: map[string]bool{}, texts: map[string][]byte{},
 	}
 	defer d.pool.Close()
+	d.Excluded = func(name string) bool { return options.Excluded(name) && !d.isNamed(resolved(name)) }
 	d.index = overlay.NewIndex(d.file)
 	d.job = sandbox.Job{Roots: d.roots, Copies: map[string]string{}, Contents: map[string][]byte{}}
 	for name, path := range d.Copies {

@@ -115,50 +115,54 @@ func (g *grouping) addStages(clusters []*Environment) []*Environment {
 	if len(clusters) == 0 {
 		clusters = []*Environment{{}}
 	}
-	byStage := map[string][]*Part{}
-	for _, p := range g.listed {
-		if !p.isManaged() && !p.owner().delegates {
+	byStage, order := map[string][]*Part{}, map[*Part]int{}
+	for i, p := range g.listed {
+		if order[p] = i; !p.isManaged() && !p.owner().delegates {
 			byStage[g.stage(p).name] = append(byStage[g.stage(p).name], p)
 		}
 	}
 	// The stages share a cluster that has none of its own.
-	only := clusters[0]
-	shared := len(clusters) == 1 && stageNamed(only.Name) == "" && !slices.ContainsFunc(only.Parts, func(p *Part) bool { return g.managedStage(p) != "" })
+	first := clusters[0]
+	shared := len(clusters) == 1 && stageNamed(first.Name) == "" && !slices.ContainsFunc(first.Parts, func(p *Part) bool { return g.managedStage(p) != "" })
 	for _, e := range clusters {
 		e.Name = cmp.Or(e.Name, agreedName(e.Parts, g.managedStage))
 	}
 	var added []*Environment
 	for _, name := range slices.Sorted(maps.Keys(byStage)) {
-		joined := name == ""
-		for _, e := range clusters {
-			if name != "" && (slices.Contains(strings.Split(e.Name, "/"), name) || slices.ContainsFunc(e.Parts, func(p *Part) bool { return g.managedStage(p) == name })) {
-				e.Parts, joined = append(e.Parts, byStage[name]...), true
-			}
-		}
-		if !joined {
-			base := slices.DeleteFunc(slices.Clone(only.Parts), func(p *Part) bool {
-				return slices.ContainsFunc(slices.Collect(p.lineage), func(one *Part) bool { return g.stage(one).name != "" && (one.by != nil || !one.delegates) })
-			})
-			added = append(added, &Environment{Name: name, Parts: append(base, byStage[name]...), Undeclared: !shared && len(g.homes) > 0 && !g.isAppliedByHand(byStage[name])})
+		if parts := byStage[name]; name != "" && !g.join(clusters, name, parts) {
+			added = append(added, &Environment{Name: name, Parts: append(g.withoutStages(first), parts...), Undeclared: !shared && !g.isAppliedByHand(parts)})
 		}
 	}
 	if shared && len(added) == 1 {
-		added[0].Name, added[0].Aliases = cmp.Or(only.Name, added[0].Name), only.Aliases
+		added[0].Name, added[0].Aliases = cmp.Or(first.Name, added[0].Name), first.Aliases
 	}
 	if shared && len(added) > 0 {
 		clusters = nil
 	}
 	all := slices.Concat(clusters, added)
-	order := map[*Part]int{}
-	for i, p := range g.listed {
-		order[p] = i
-	}
 	for _, e := range all {
 		e.Parts = append(e.Parts, slices.DeleteFunc(slices.Clone(byStage[""]), func(p *Part) bool { return len(all) > 1 && isForAnother(p, e, all) })...)
 		slices.SortFunc(e.Parts, func(a, b *Part) int { return order[a] - order[b] })
 	}
 	slices.SortStableFunc(all, func(a, b *Environment) int { return strings.Compare(a.Name, b.Name) })
 	return all
+}
+
+// join adds the parts of a stage to the clusters that are named after it or deploy it, and reports whether there is one.
+func (g *grouping) join(clusters []*Environment, stage string, parts []*Part) (joined bool) {
+	for _, e := range clusters {
+		if slices.Contains(strings.Split(e.Name, "/"), stage) || slices.ContainsFunc(e.Parts, func(p *Part) bool { return g.managedStage(p) == stage }) {
+			e.Parts, joined = append(e.Parts, parts...), true
+		}
+	}
+	return joined
+}
+
+// withoutStages returns the parts of a cluster that another stage could share.
+func (g *grouping) withoutStages(cluster *Environment) []*Part {
+	return slices.DeleteFunc(slices.Clone(cluster.Parts), func(p *Part) bool {
+		return slices.ContainsFunc(slices.Collect(p.lineage), func(one *Part) bool { return g.stage(one).name != "" && (one.by != nil || !one.delegates) })
+	})
 }
 
 // managedStage returns the stage of a part that Flux or Argo CD deploys, or "".

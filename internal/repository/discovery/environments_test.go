@@ -22,14 +22,15 @@ func TestEnvironmentsComeFromStructure(t *testing.T) {
 		files files
 		want  string
 	}{
-		"a stage in a longer name":     {files{"dev-portal/a.yaml": policy("a"), "kafka-prod/b.yaml": policy("b")}, "a b"},
-		"siblings of a stage":          {with(stages, files{"shop/perf/all.yaml": policy("perf"), "shop/common/all.yaml": policy("common")}), "dev: bus common dev; perf: bus common perf; prod: bus common prod"},
-		"a sibling without an effect":  {with(stages, files{"shop/keys/all.yaml": "{apiVersion: v1, kind: Secret}"}), "dev: bus dev; prod: bus prod"},
-		"siblings of test":             {files{"test/a.yaml": policy("a"), "b/b.yaml": policy("b"), "c/c.yaml": policy("c")}, "test: a b c"},
-		"two spellings of one stage":   {files{"stage/a.yaml": policy("a"), "staging/b.yaml": policy("b")}, "stage: a; staging: b"},
-		"directories below envs":       {files{"envs/prod-eu/a.yaml": policy("a"), "envs/prod-us/b.yaml": policy("b")}, "prod-eu: a; prod-us: b"},
-		"a file named after a stage":   {with(stages, files{"rules/dev.yaml": policy("extra")}), "dev: bus dev extra; prod: bus prod"},
-		"files named after namespaces": {files{"rules/dev.yaml": policy("a"), "rules/prod.yaml": policy("b")}, "a b"},
+		"a stage in a longer name":              {files{"dev-portal/a.yaml": policy("a"), "kafka-prod/b.yaml": policy("b")}, "a b"},
+		"siblings of a stage":                   {with(stages, files{"shop/perf/all.yaml": policy("perf"), "shop/common/all.yaml": policy("common")}), "dev: bus common dev; perf: bus common perf; prod: bus common prod"},
+		"a sibling without an effect":           {with(stages, files{"shop/keys/all.yaml": "{apiVersion: v1, kind: Secret}"}), "dev: bus dev; prod: bus prod"},
+		"siblings of test":                      {files{"test/a.yaml": policy("a"), "b/b.yaml": policy("b"), "c/c.yaml": policy("c")}, "test: a b c"},
+		"two spellings of one stage":            {files{"stage/a.yaml": policy("a"), "staging/b.yaml": policy("b")}, "stage: a; staging: b"},
+		"stages in longer names below clusters": {files{"clusters/dev-eu/a.yaml": policy("a"), "clusters/prod-eu/b.yaml": policy("b")}, "dev-eu: a; prod-eu: b"},
+		"directories below envs":                {files{"envs/prod-eu/a.yaml": policy("a"), "envs/prod-us/b.yaml": policy("b")}, "prod-eu: a; prod-us: b"},
+		"a file named after a stage":            {with(stages, files{"rules/dev.yaml": policy("extra")}), "dev: bus dev extra; prod: bus prod"},
+		"files named after namespaces":          {files{"rules/dev.yaml": policy("a"), "rules/prod.yaml": policy("b")}, "a b"},
 		"values files": {files{
 			"gate/Chart.yaml": chartFile, "gate/templates/all.yaml": policy("{{ .Values.name }}"), "gate/values-prod.yaml": "name: a", "gate/values-perf.yaml": "name: b",
 		}, "perf: b; prod: a"},

@@ -80,6 +80,24 @@ var tables = sync.OnceValue(func() map[string]fieldtable.Table {
 	}
 })
 
+var outline = sync.OnceValue(func() fieldtable.Table {
+	return fieldtable.New(`spec`, `apiVersion kind metadata operation sops status`, ``)
+})
+
+// noteOutline lists what a declaration has next to its spec, such as a field that lost its indentation or a second
+// object without a separator.
+func (d *discovery) noteOutline(p *Part, c *declaration) {
+	if tables()[c.kind()] == nil || c.group() != argoGroup && !strings.HasSuffix(c.group(), fluxGroup) {
+		return
+	}
+	for field, path := range outline().Unmodeled(c.Node) {
+		d.note(p, c.doc.Position(field), fmt.Sprintf("the field %s of %s was not evaluated", path, c), "check its spelling and indentation", unread.Anything(""))
+	}
+	if item, ok := unread.OfRepeated(c.doc, ""); ok {
+		d.note(p, document.Position{File: item.File, Line: item.Line}, item.Message, item.Remedy, unread.Anything(""))
+	}
+}
+
 // addingFields can bring in objects that the files of a part do not show.
 var addingFields = []string{"disableExtensionFilter", "include", "recurseSubmodules", "sourceHydrator"}
 
@@ -97,7 +115,7 @@ func (d *discovery) noteFields(p *Part, o object) {
 		if p.by != nil && p.by.Node == o.Node {
 			c = p.by // a generated Application has no position of its own
 		}
-		message, remedy := fmt.Sprintf("the field spec.%s of %s was not evaluated", path, c), "pass the manifests that it deploys instead"
+		message, remedy := fmt.Sprintf("the field spec.%s of %s was not evaluated", path, c), "pass the manifests that it deploys instead, and skip this file with --exclude"
 		if table[path] == fieldtable.Unlisted || slices.Contains(addingFields, path[strings.LastIndexByte(path, '.')+1:]) {
 			d.note(p, c.at, message, remedy, unread.Anything(""))
 		} else {

@@ -41,7 +41,7 @@ type Part struct {
 	// StandIns describe what remote charts install. They are context, and are not checked.
 	StandIns []*document.File
 	Unread   []unread.Item
-	// Outside is true if it was found next to what Flux or Argo CD deploys, and none of them deploys it.
+	// Outside is true if it was found next to what Flux, Argo CD or overlays deploy, and none of them deploys it.
 	Outside bool
 
 	// path is the absolute path of its kustomization, Chart.yaml, manifest or directory.

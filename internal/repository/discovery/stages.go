@@ -116,9 +116,12 @@ func (l *layout) stageOn(route []step, certain bool) stage {
 		hasStage := slices.ContainsFunc(entries, func(other string) bool {
 			return stages[strings.ToLower(other)] != "" || stageNamed(other) != "" && filepath.Base(parent) == "overlays"
 		})
+		// dev-eu and prod-eu are no applications here.
+		areStages := slices.Contains([]string{"overlays", "clusters"}, filepath.Base(parent)) &&
+			len(slices.DeleteFunc(slices.Clone(entries), func(other string) bool { return stageIn(other) == "" })) > 1
 		switch {
 		case isShared(one.name):
-		case holdsEnvironments(filepath.Base(parent)), l.clusters[one.path], hasStage && filepath.Base(parent) == "overlays":
+		case holdsEnvironments(filepath.Base(parent)), l.clusters[one.path], areStages, hasStage && filepath.Base(parent) == "overlays":
 			return stage{name, one.path, false}
 		case stageNamed(one.name) != "":
 			return stage{name, one.path, slices.ContainsFunc(entries, func(other string) bool { return stageNamed(other) == "" })}
