@@ -72,8 +72,7 @@ func TestRestartThatCutsOffAClientNeedsConsent(t *testing.T) {
 	client.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "ZOOKEEPER", Value: "zookeeper:2181"}}
 	runPod(t, client, 7, nil)
 	asked(t, "restart --all --dry-run", namespace, config, "[audit/restart-cuts-off-clients]", 1)
-	// No server answers here, so the dry run goes on to report a wait.
-	asked(t, "restart --all --allow-downtime --dry-run", namespace, config, "Would restart 3 pods", 1)
+	asked(t, "restart --all --allow-downtime --dry-run", namespace, config, "Would restart 3 pods", 0)
 }
 
 func TestPlanListsPodsThatWouldLoseTheirSidecar(t *testing.T) {

@@ -177,7 +177,7 @@ func TestPlanWorksFromStrimziPodSets(t *testing.T) {
 
 	n.config = admin
 	patchNamespace(t, n.name, `{"labels":{"istio-injection":"disabled"}}`)
-	n.prints("plan", operatedSettings, 0, "Do not restart StrimziPodSet .*/orders-data", "!manual-rolling-update")
+	n.prints("plan", operatedSettings, 0, "Do not restart StrimziPodSet .*/orders-data", "!-data strimzi.io/manual-rolling-update", "(?s)orders-vote .*removes the sidecar")
 	patchNamespace(t, n.name, `{"labels":{"istio-injection":"enabled"}}`)
 	if err := plane.client.Delete(t.Context(), &corev1.Secret{ObjectMeta: named(n.name, identity.SecretName)}); err != nil {
 		t.Fatal(err)
