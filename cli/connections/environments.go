@@ -9,10 +9,12 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // environment is the connection graph of the cluster, or of one environment of the manifests.
@@ -95,14 +97,17 @@ func (q *options) settle(e *environment, all ...*pipeline.Connection) {
 
 // doubtDefinitions makes the connections of a client unknown if it is defined twice, and only one definition fails.
 func doubtDefinitions(ctx context.Context, network *pipeline.Network, all []*pipeline.Connection) {
-	definitions := map[verdict.Object][]*pipeline.Member{}
+	// KEDA's operator is a member once for each of its resources.
+	type client struct{ object, definedAs verdict.Object }
+	clientOf := func(end *links.End) client { return client{end.Object, workload.Identify(end.In.Root)} }
+	definitions := map[client][]*pipeline.Member{}
 	for _, member := range network.Members {
 		if member.In.Document != nil {
-			definitions[member.Object] = append(definitions[member.Object], member)
+			definitions[clientOf(member.End)] = append(definitions[clientOf(member.End)], member)
 		}
 	}
-	doubts := map[verdict.Object]string{}
-	for object, members := range definitions {
+	doubts := map[client]string{}
+	for key, members := range definitions {
 		if len(members) == 1 {
 			continue
 		}
@@ -116,11 +121,11 @@ func doubtDefinitions(ctx context.Context, network *pipeline.Network, all []*pip
 			places[failed] = max(places[failed], doc.Position(doc.Root).String())
 		}
 		if len(places) > 1 {
-			doubts[object] = fmt.Sprintf("%s is defined twice, and can connect as in %s but not as in %s; skip one with --exclude", object, places[false], places[true])
+			doubts[key] = fmt.Sprintf("%s is defined twice, and can connect as in %s but not as in %s; skip one with --exclude", key.definedAs, places[false], places[true])
 		}
 	}
 	for _, c := range all {
-		if doubt := doubts[c.From.Object]; doubt != "" {
+		if doubt := doubts[clientOf(c.From)]; doubt != "" {
 			c.Answer, c.Fix, c.Because = mesh.Unknown, "", doubt
 		}
 	}
