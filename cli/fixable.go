@@ -127,8 +127,8 @@ func (f *fixCollector) vet(ctx context.Context, own *app.Environment, finding *v
 			return err
 		case other.gap != nil && enforces(fix.Creates.Kind, text):
 			f.refused[keyOfFix(finding)] = mayBlock(other.gap)
-		case environment != own && slices.ContainsFunc(other.findings, func(one verdict.Finding) bool {
-			return one.Fix != nil && one.Fix.Refused == "" && one.Fix.File == fix.File && one.Fix.Creates != nil && *one.Fix.Creates == *fix.Creates && textOf(one.Fix) != text
+		case fix.Creates.Kind == "AuthorizationPolicy" && !environment.Undeclared && !slices.ContainsFunc(other.findings, func(one verdict.Finding) bool {
+			return one.Fix != nil && one.Fix.File == fix.File && textOf(one.Fix) == text
 		}):
 			f.refused[keyOfFix(finding)] = "the environments " + own.Name + " and " + environment.Name + " share " + fix.File + ", and need different policies; run sluice companions with --env"
 		}
