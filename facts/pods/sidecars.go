@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/running"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -23,7 +24,8 @@ func (s *service) someWithoutSidecar() any {
 	}
 }
 
-// selectsPodWithoutSidecar checks the running pods and the StatefulSets that a Service selects.
+// selectsPodWithoutSidecar checks the running pods, those that a context export records, and the StatefulSets that
+// a Service selects.
 func selectsPodWithoutSidecar(ctx context.Context, service surroundings.Object, namespace string, state surroundings.Surroundings) mesh.Answer {
 	selector := service.Root.At("spec", "selector").Entries()
 	if len(selector) == 0 {
@@ -38,11 +40,15 @@ func selectsPodWithoutSidecar(ctx context.Context, service surroundings.Object, 
 	}
 	pods, complete := surroundings.PodsWith(ctx, state, namespace, []string{selector[0].Key})
 	sets, _ := state.Objects(ctx, surroundings.StatefulSet, namespace)
+	exported, recorded := running.Read(ctx, state)
 	switch {
-	case slices.ContainsFunc(pods, func(pod surroundings.Object) bool { return lacks(pod.Root) }),
+	case slices.ContainsFunc(exported, func(one running.Pods) bool {
+		return one.Owner.Namespace == namespace && one.Mode == mesh.NoMesh && surroundings.Serves(service, one.Labels)
+	}),
+		slices.ContainsFunc(pods, func(pod surroundings.Object) bool { return lacks(pod.Root) }),
 		slices.ContainsFunc(sets, func(set surroundings.Object) bool { return lacks(set.Root.At("spec", "template")) }):
 		return mesh.Yes
-	case complete:
+	case complete || recorded:
 		return mesh.No
 	default:
 		return mesh.Unknown
