@@ -63,13 +63,14 @@ func (s server) manifests() string {
 
 // pods returns the Service and a running pod for each of the ways.
 func (s server) pods(ways ...[3]string) string {
-	all := s.service()
+	var all strings.Builder
+	all.WriteString(s.service())
 	for i, as := range ways {
-		all += fmt.Sprintf("---\n{apiVersion: v1, kind: Pod, status: {phase: Running, podIP: 10.4.0.7}, metadata: {name: %s-%d, namespace: bus, annotations: {%s}, "+
+		fmt.Fprintf(&all, "---\n{apiVersion: v1, kind: Pod, status: {phase: Running, podIP: 10.4.0.7}, metadata: {name: %s-%d, namespace: bus, annotations: {%s}, "+
 			"labels: {app: %[1]s, statefulset.kubernetes.io/pod-name: %[1]s-%[2]d%[4]s}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: %[1]s, controller: true}]}, "+
 			"spec: {containers: [{name: main, image: %[5]q, env: [%s]}%s]}}\n", s.name, i, as[1], as[0], s.image, s.env, as[2])
 	}
-	return all
+	return all.String()
 }
 
 // wantMeshObjects checks whether companions and check --fix write objects that need mTLS, and the codes about running pods.

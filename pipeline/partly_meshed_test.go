@@ -1,6 +1,7 @@
 package pipeline_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -27,7 +28,7 @@ func adviceFor(t *testing.T, text string) (fix, findings string) {
 		}
 		for i := range result.Verdict.Findings {
 			if found := &result.Verdict.Findings[i]; strings.Contains(found.Message, "send plaintext") {
-				findings += found.Message + "\n"
+				findings = fmt.Sprintln(findings + found.Message)
 			}
 		}
 		requests = append(requests, request)

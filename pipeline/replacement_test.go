@@ -17,21 +17,23 @@ import (
 )
 
 // runningPods returns a pod for each letter of modes: s has a sidecar, n has none, and a is in ambient mode.
-func runningPods(kind, owner, service, labels, modes, container string) (text string) {
+func runningPods(kind, owner, service, labels, modes, container string) string {
+	var text strings.Builder
 	for i, mode := range modes {
 		sidecar, annotations := "", ""
-		if mode == 's' {
+		switch mode {
+		case 's':
 			sidecar = ", {name: istio-proxy, image: 'proxyv2:1.30.0'}"
-		} else if mode == 'a' {
+		case 'a':
 			annotations = mesh.RedirectionAnnotation + ": enabled"
 		}
 		name := fmt.Sprint(owner, "-", i)
-		text += fmt.Sprintf(`---
+		fmt.Fprintf(&text, `---
 {apiVersion: v1, kind: Pod, status: {podIP: 10.%d.%d.%d}, spec: {hostname: %s, subdomain: %s, containers: [%s%s]},
  metadata: {name: %[4]s, namespace: data, labels: {%[8]s}, annotations: {%s}, ownerReferences: [{kind: %s, name: %s, controller: true}]}}
 `, owner[0], len(owner), i+1, name, service, strings.ReplaceAll(container, "POD", name), sidecar, labels, annotations, kind, owner)
 	}
-	return text
+	return text.String()
 }
 
 func serviceOf(name, app, clusterIP string, ports ...int) string {
@@ -98,15 +100,16 @@ func cutsOf(t *testing.T, text string, state surroundings.Surroundings, mode mes
 		}
 		return network
 	}
+	var why []string
 	after := build(next)
 	after.MovesFrom(build(now), "")
 	for _, member := range after.Members {
 		for _, c := range after.DuringRestart(t.Context(), member) {
 			cuts = append(cuts, fmt.Sprintf("%s: %s %s>%d", member.Object.Name, c.Answer, c.From.Object.Name, c.Port))
-			reasons += c.Because + ": " + c.Fix + "\n"
+			why = append(why, c.Because+": "+c.Fix+"\n")
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(cuts))), reasons
+	return slices.Compact(slices.Sorted(slices.Values(cuts))), strings.Join(why, "")
 }
 
 func TestRestartInAnotherModeIsTracedInEveryMixedState(t *testing.T) {

@@ -174,10 +174,11 @@ func (r *trial) checkDeletion(t *testing.T) {
 }
 
 func TestDamageRevokesNothingAndCutsOffNoClient(t *testing.T) {
+	t.Parallel()
 	for i, layout := range layouts {
 		t.Run(layout, func(t *testing.T) {
 			t.Parallel()
-			random := rand.New(rand.NewPCG(*seed, uint64(i))) //nolint:gosec // the test must be repeatable
+			random := rand.New(rand.NewPCG(*seed, uint64(i)))
 			r := &trial{repository: generate(random, layout), broker: kafkatest.Start(t, kafkatest.StoreACLs("test"))}
 			directory := write(t, t.TempDir(), r.files)
 			output, acls, code := r.apply(t, directory)

@@ -142,7 +142,9 @@ func (s *splitter) areTogether(p, q *Part) bool {
 		return true
 	case p.by != nil && q.by != nil && (p.by == q.by || p.destination != "" && p.destination == q.destination):
 		return true
-	case p.isApplication() || q.isApplication() || (p.by == nil) != (q.by == nil) || p.by == nil && !(p.delegates && q.delegates && !shareBase(p, q)):
+	case p.isApplication() || q.isApplication() || (p.by == nil) != (q.by == nil):
+		return false
+	case p.by == nil && (!p.delegates || !q.delegates || shareBase(p, q)): // of entry points, only those of Flux can be
 		return false
 	default:
 		return s.directory(p)+s.directory(q) != "" || filepath.Dir(p.root.path) == filepath.Dir(q.root.path) && fileStage(p.root) == fileStage(q.root)

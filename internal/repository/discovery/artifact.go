@@ -3,7 +3,6 @@ package discovery
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"io/fs"
 	"path"
 	"path/filepath"
@@ -146,6 +145,6 @@ func (d *discovery) takeFrom(p *Part, from *artifact) {
 		return (file != p.path || p.Kind != Manifests) && exists(file) && !isDirectory(file) && !from.has(file)
 	})
 	if at >= 0 {
-		p.doubt(document.Position{File: d.display(files[at])}, fmt.Sprintf("%s needs this file, but its Flux source leaves it out", p.Name), "deliver it, or stop using it")
+		p.doubt(document.Position{File: d.display(files[at])}, p.Name+" needs this file, but its Flux source leaves it out", "deliver it, or stop using it")
 	}
 }

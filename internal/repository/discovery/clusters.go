@@ -163,7 +163,7 @@ func (g *grouping) clusters() (all []*Environment) {
 		case p.destination != "":
 			remote[p.destination] = cmp.Or(remote[p.destination], &Environment{Name: p.destination})
 			remote[p.destination].Parts = append(remote[p.destination].Parts, p)
-		case p.isManaged() && !(hasRemote && g.onlyDelegates(p)):
+		case p.isManaged() && (!hasRemote || !g.onlyDelegates(p)):
 			homes = append(homes, g.home(p))
 		case p.isManaged() || p.owner().delegates:
 			hubs = append(hubs, p)

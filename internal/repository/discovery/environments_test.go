@@ -39,7 +39,7 @@ func TestEnvironmentsComeFromStructure(t *testing.T) {
 		"applications with a common base": {files{
 			"base/kustomization.yaml": "resources: [all.yaml]", "base/all.yaml": policy("closed"),
 			"a/kustomization.yaml": "resources: [../base, own.yaml]", "a/own.yaml": workload("a"), "b/kustomization.yaml": "resources: [../base, own.yaml]", "b/own.yaml": workload("b"),
-		}, "closed closed"},
+		}, "closed closed"}, //nolint:dupword // once from each application
 
 		"one Flux cluster with two stages":   {with(stages, files{"sync.yaml": join(kustomization("a", "shop/dev", ""), kustomization("b", "shop/prod", ""))}), "bus dev prod"},
 		"one Flux cluster with two overlays": {with(regions, files{"clusters/one/sync.yaml": join(kustomization("a", "sites/eu", ""), kustomization("b", "sites/us", ""))}), "one: eu us"},

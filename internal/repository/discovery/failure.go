@@ -66,7 +66,7 @@ func (d *discovery) inspectFailed(p *Part, reason string) (text []byte, whole bo
 		if own := filepath.Join(chart, "values.yaml"); exists(own) {
 			files = append(slices.Clip(files), own)
 		}
-		if found := templateSyntax.FindStringSubmatch(reason); found != nil && !strings.Contains(found[3], "not defined") {
+		if found := templateSyntax.FindStringSubmatch(reason); len(found) > 3 && !strings.Contains(found[3], "not defined") {
 			template := filepath.Join(chart, found[1])
 			d.broken[template], whole = fmt.Errorf("%s:%s: %s", d.display(template), found[2], d.shorten(found[3])), false
 		}

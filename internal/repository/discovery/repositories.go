@@ -37,7 +37,7 @@ type checkout struct {
 // bootstrap is the name of the source that Flux starts from.
 const bootstrap = "flux-system"
 
-var remoteURL = regexp.MustCompile(`(?m)^\[remote [^\[]*?^\s*url\s*=\s*((?:https?|ssh|git)://\S+|[^\s/@]+@\S+)`)
+var remoteURL = regexp.MustCompile(`\[remote [^\[]*?\surl\s*=\s*((?:https?|ssh|git)://\S+|[^\s/@]+@\S+)`)
 
 // project returns the owner and name in a URL, which a mirror and the URL for SSH have too.
 func project(url string) string {
@@ -112,7 +112,7 @@ func (d *discovery) doubtRepositories() {
 	}
 	for _, one := range d.repositories.guesses {
 		if len(projects) > 1 && strings.Contains(one.url, "/") {
-			d.note(one.by.in, one.by.at, fmt.Sprintf("%s was read from this directory, which is also taken for another repository", one.url),
+			d.note(one.by.in, one.by.at, one.url+" was read from this directory, which is also taken for another repository",
 				"pass --local-copy "+one.url+"=PATH", unread.Anything(""))
 		}
 	}

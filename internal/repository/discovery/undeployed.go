@@ -44,9 +44,10 @@ func (d *discovery) dropUndeployed(p *Part) {
 	for _, one := range d.objects(p, func(text []byte) bool {
 		return mayBeHook(text) || bytes.Contains(text, []byte("sops")) || bytes.Contains(text, []byte("kustomize."+fluxGroup+"/"))
 	}) {
-		text, why := one.doc.File.Data[one.doc.Start:one.doc.End], ""
+		text, isEncrypted := one.doc.File.Data[one.doc.Start:one.doc.End], one.Get("sops") != nil && one.kind() != "Secret"
+		var why string
 		switch {
-		case one.Get("sops") != nil && one.kind() != "Secret":
+		case isEncrypted:
 			why = "is encrypted"
 		case skippedByFlux.Match(text):
 			why = "is not kept up to date by Flux"
@@ -55,7 +56,7 @@ func (d *discovery) dropUndeployed(p *Part) {
 		default:
 			continue
 		}
-		if scope := unread.OfText(text, p.Namespace); !isTask(one.Node) && (scope.Policies || scope.Access) || one.Get("sops") != nil && one.kind() != "Secret" {
+		if scope := unread.OfText(text, p.Namespace); isEncrypted || !isTask(one.Node) && (scope.Policies || scope.Access) {
 			d.note(p, one.doc.Position(one.Node), one.id("")+" "+why, "pass the object that is in the cluster instead", scope)
 		}
 	}

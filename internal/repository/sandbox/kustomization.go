@@ -112,7 +112,8 @@ func ParseKustomization(data []byte) (k types.Kustomization, err error) {
 	if problems := k.EnforceFields(); len(problems) > 0 {
 		return k, errors.New(problems[0])
 	}
-	return k, k.CheckEmpty()
+	err = k.CheckEmpty()
+	return k, err
 }
 
 // withNames names the objects that only have a generateName, since kustomize rejects those.
