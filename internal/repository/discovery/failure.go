@@ -53,7 +53,29 @@ func (d *discovery) fail(p *Part, reason string) {
 	}
 }
 
-var templateSyntax = regexp.MustCompile(`parse error at \([^/]+/(templates/[^:)]+):(\d+)\): (.*)`)
+var (
+	templateSyntax = regexp.MustCompile(`parse error at \([^/]+/(templates/[^:)]+):(\d+)\): (.*)`)
+	outputSyntax   = regexp.MustCompile(`YAML parse error on [^/]+/(templates/[^:]+): (.*)`)
+)
+
+// noteTemplate records the syntax error of a chart's template, and reports whether there is one. Invalid output only
+// counts if no missing value can be its cause.
+func (d *discovery) noteTemplate(p *Part, reason string) bool {
+	chart := filepath.Dir(p.path)
+	if found := templateSyntax.FindStringSubmatch(reason); len(found) > 3 && !strings.Contains(found[3], "not defined") {
+		template := filepath.Join(chart, found[1])
+		d.broken[template] = fmt.Errorf("%s:%s: %s", d.display(template), found[2], d.shorten(found[3]))
+		return true
+	}
+	if found := outputSyntax.FindStringSubmatch(reason); len(found) > 2 {
+		template := filepath.Join(chart, found[1])
+		if p.by != nil && len(p.doubts) == 0 || !bytes.Contains(d.file(template).Data, []byte("{{")) {
+			d.broken[template] = fmt.Errorf("%s: it renders invalid YAML: %s", d.display(template), d.shorten(found[2]))
+			return true
+		}
+	}
+	return false
+}
 
 // inspectFailed records the syntax errors in the files of a part, and returns their text. whole is false if a file
 // is missing or broken, so that the text does not show what the part would deploy.
@@ -66,10 +88,7 @@ func (d *discovery) inspectFailed(p *Part, reason string) (text []byte, whole bo
 		if own := filepath.Join(chart, "values.yaml"); exists(own) {
 			files = append(slices.Clip(files), own)
 		}
-		if found := templateSyntax.FindStringSubmatch(reason); len(found) > 3 && !strings.Contains(found[3], "not defined") {
-			template := filepath.Join(chart, found[1])
-			d.broken[template], whole = fmt.Errorf("%s:%s: %s", d.display(template), found[2], d.shorten(found[3])), false
-		}
+		whole = !d.noteTemplate(p, reason)
 	}
 	for _, file := range files {
 		data := d.file(file).Data
