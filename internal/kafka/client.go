@@ -138,12 +138,22 @@ func request[R kmsg.Response](ctx context.Context, c *Client, message kmsg.Reque
 // send sends a request to one broker. It tries a second time if the connection was closed, as
 // brokers do with idle ones.
 func send[R kmsg.Response](ctx context.Context, broker *kgo.Broker, message kmsg.Request) (R, error) {
-	response, err := broker.Request(ctx, message)
+	response, err := sendOnce(ctx, broker, message)
 	if closedByPeer(err) {
-		response, err = broker.Request(ctx, message)
+		response, err = sendOnce(ctx, broker, message)
 	}
 	typed, _ := response.(R)
 	return typed, err
+}
+
+// sendOnce repeats a request that met the connection on which the previous one failed. franz-go returns
+// that failure before it discards the connection, and has no exported error for this case.
+func sendOnce(ctx context.Context, broker *kgo.Broker, message kmsg.Request) (kmsg.Response, error) {
+	response, err := broker.Request(ctx, message)
+	if err != nil && strings.Contains(err.Error(), "connection has died") {
+		return broker.Request(ctx, message)
+	}
+	return response, err
 }
 
 // metadata returns the brokers and the cluster ID, without topics.

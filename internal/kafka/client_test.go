@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -93,15 +94,16 @@ func TestClientStaysWithABrokerWhileItResponds(t *testing.T) {
 		}))
 	}
 	client := connect(t, Options{Bootstrap: addresses})
-	for step, test := range []struct {
+	// Only some steps meet a connection that has failed and is not discarded yet.
+	for step, test := range slices.Repeat([]struct {
 		down int
 		want string
-	}{{-1, "0"}, {-1, "0"}, {0, "1"}, {-1, "1"}, {1, "0"}} {
+	}{{-1, "0"}, {-1, "0"}, {0, "1"}, {-1, "1"}, {1, "0"}}, 200) {
 		for i := range down {
 			down[i].Store(i == test.down)
 		}
 		if got, err := client.ClusterID(t.Context()); err != nil || got != test.want {
-			t.Errorf("step %d: broker %q answered, %v", step, got, err)
+			t.Fatalf("step %d: broker %q answered, %v", step, got, err)
 		}
 	}
 }
