@@ -82,10 +82,10 @@ func TestPortsWithoutAuthenticationMustBeStrictAndLimited(t *testing.T) {
 	}
 	limited := allow("principals: [cluster.local/ns/bus/sa/orders-entity-operator]")
 	for name, test := range map[string]struct{ manifests, severity, cause string }{
-		"Strimzi's defaults":     {manifests: injected + kafkaResource("orders", security("strimzi-tls", "strimzi-mtls"), "")},
+		"Strimzi's defaults":     {manifests: injected + kafkaResource("orders", security("tls", "mtls"), "")},
 		"limited":                {manifests: open + limited + clusterOperator},
 		"no policy":              {open, "error", "no PeerAuthentication"},
-		"TLS alone":              {injected + kafkaResource("orders", security("strimzi-tls", "none"), ""), "error", "no PeerAuthentication"},
+		"TLS alone":              {injected + kafkaResource("orders", security("tls", "none"), ""), "error", "no PeerAuthentication"},
 		"only in the status":     {injected + kafkaResource("orders", "", "status: {clusterSecurity: {authentication: {type: none}}},"), "error", "status.clusterSecurity"},
 		"outside the mesh":       {strings.ReplaceAll(open, "istio-injection", "team") + limited, "error", "not in the mesh"},
 		"only STRICT":            {open + strict, "error", "no enforced AuthorizationPolicy"},

@@ -32,6 +32,7 @@ func TestStrimziAnonymousSuperUser(t *testing.T) {
 	const kafka = "kafka: {authorization: {type: simple}, listeners: [{name: plain, port: 9092, type: internal}]}"
 	for annotation, want := range map[string]bool{
 		"": false, "none": false,
+		`{"encryption": {"type": "tls"}, "authentication": {"type": "mtls"}}`:                 false,
 		`{"encryption": {"type": "strimzi-tls"}, "authentication": {"type": "none"}}`:         true,
 		`{"encryption": {"type": "strimzi-tls"}, "authentication": {"type": "strimzi-mtls"}}`: false,
 	} {

@@ -3,6 +3,7 @@ package strimzi
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/mesh"
@@ -44,12 +45,13 @@ func ReadInternalSecurity(ctx context.Context, kafka *document.Node, namespace s
 	return asked
 }
 
-// securityIn takes a type that it does not know for unknown, because Strimzi is still adding types.
+// securityIn takes a type that it does not know for unknown, because Strimzi is still adding types. The
+// defaults had the prefix strimzi- before their first release.
 func securityIn(config *document.Node, source string) InternalSecurity {
 	read := func(section, standard string) (mesh.Answer, string) {
 		node := config.Get(section)
 		switch kind := node.Get("type"); {
-		case node == nil || node.Kind == document.Null, node.Kind == document.Mapping && kind == nil, kind.Text() == standard:
+		case node == nil || node.Kind == document.Null, node.Kind == document.Mapping && kind == nil, strings.TrimPrefix(kind.Text(), "strimzi-") == standard:
 			return mesh.Yes, ""
 		case kind.Text() == "none":
 			return mesh.No, fmt.Sprintf("%s turns %s off", source, section)
@@ -58,10 +60,10 @@ func securityIn(config *document.Node, source string) InternalSecurity {
 		}
 	}
 	var found InternalSecurity
-	tls, aboutTLS := read("encryption", "strimzi-tls")
-	found.Authenticated, found.Because = read("authentication", "strimzi-mtls")
+	tls, aboutTLS := read("encryption", "tls")
+	found.Authenticated, found.Because = read("authentication", "mtls")
 	if found.TLS = tls; found.Authenticated == mesh.Yes && tls != mesh.Yes {
-		found.Authenticated, found.Because = mesh.Unknown, aboutTLS+", but certificates need strimzi-tls"
+		found.Authenticated, found.Because = mesh.Unknown, aboutTLS+", but certificates need tls"
 	}
 	return found
 }
