@@ -18,6 +18,9 @@ var startFacts = []facts.Row{
 	facts.Boolean("ordered_start",
 		"whether a StatefulSet starts the quorum members one at a time, each after the previous one is ready",
 		(*process).orderedStart, (*process).orderedStartPlace),
+	facts.Boolean("recreates_all",
+		"whether a StatefulSet with several replicas has the update strategy Recreate",
+		(*process).recreatesAll, (*process).updateStrategyPlace),
 	facts.Boolean("ready_needs_quorum",
 		"whether the readiness probe cannot succeed without a quorum",
 		(*process).readyNeedsQuorum, (*process).readinessPlace),
@@ -30,6 +33,14 @@ func (p *process) orderedStart() any {
 
 func (p *process) orderedStartPlace() facts.Place {
 	return facts.Nearest(p.Root, "spec", "podManagementPolicy")
+}
+
+func (p *process) recreatesAll() any {
+	return p.Root.Get("kind").Text() == "StatefulSet" && p.replicas() > 1 && p.Root.At("spec", "updateStrategy", "type").Text() == "Recreate"
+}
+
+func (p *process) updateStrategyPlace() facts.Place {
+	return facts.Nearest(p.Root, "spec", "updateStrategy", "type")
 }
 
 func (p *process) readyNeedsQuorum() any { return p.waitingProbe() != nil }

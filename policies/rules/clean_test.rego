@@ -192,6 +192,7 @@ broker_security := {
 	"voters": 3,
 	"even_voters": false,
 	"ordered_start": false,
+	"recreates_all": false,
 	"ready_needs_quorum": false,
 	"missing_probe": "",
 	"probe_port": 0,

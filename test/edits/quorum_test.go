@@ -16,6 +16,7 @@ var quorumEdits = []edit{
 		at:  "emptyDir: {}"},
 	{rule: "quorum/cold-start-in-order", deployment: "kraft", old: "podManagementPolicy: Parallel", new: "podManagementPolicy: OrderedReady"},
 	{rule: "quorum/cold-start-in-order", deployment: "zookeeper-tls", old: "podManagementPolicy: Parallel", new: "podManagementPolicy: OrderedReady"},
+	{rule: "quorum/recreate-strategy", deployment: "kraft", old: "  podManagementPolicy: Parallel\n", new: "  podManagementPolicy: Parallel\n  updateStrategy: {type: Recreate}\n", at: "type: Recreate"},
 	{rule: "quorum/mirror-without-offset-sync", deployment: "mirror", old: "offsets.enabled = true", new: "offsets.enabled = false"},
 	{rule: "quorum/mirror-without-offset-sync", deployment: "strimzi-mirror", old: "offsets.enabled: true", new: "offsets.enabled: false"},
 	{rule: "quorum/mirror-without-offset-sync", deployment: "strimzi-mirror", old: "      checkpointConnector:\n", new: "      checkpointConnector:\n        state: stopped\n", at: "state: stopped"},
