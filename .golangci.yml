@@ -57,7 +57,7 @@ linters:
         leaves:
           files: ["${config-path}/access/*.go", "${config-path}/certs/*.go", "${config-path}/document/*.go", "${config-path}/verdict/*.go", "!$test"]
           list-mode: lax
-          allow: [github.com/sluice-dev/sluice/internal/files/input, github.com/sluice-dev/sluice/internal/kube]
+          allow: [github.com/sluice-dev/sluice/internal/files/input, github.com/sluice-dev/sluice/internal/kafka/aclhost, github.com/sluice-dev/sluice/internal/kube]
           deny:
             - { pkg: github.com/sluice-dev/sluice, desc: this package must not import other Sluice packages }
         surroundings:

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
 )
 
 // Change is a set of permission changes that is identical for a group of principals.
@@ -20,8 +22,8 @@ type Change struct {
 	Inherits bool
 }
 
-// Addresses is a set of client addresses: only those listed, all but those listed, or all if both
-// are empty.
+// Addresses is a set of client addresses and ranges: those in Only, or all if it is empty, except those in
+// But. If both lists match an address, the narrower entry counts.
 type Addresses struct{ Only, But []string }
 
 // Permission is a change to the operations on a pattern. A Permission with a longer name takes
@@ -106,19 +108,24 @@ func (c *comparison) between(was, is string) []Change {
 
 // byHost compares permissions on sorted patterns, from each address that makes a difference.
 func (c *comparison) byHost(was, is string, patterns []Pattern, inherits bool) (changes []Change) {
-	elsewhere := c.permissions(Requester{was, ""}, Requester{is, ""}, patterns, inherits)
-	var but []string
-	for _, host := range c.hostsOf(was, is) {
-		permissions := c.permissions(Requester{was, host}, Requester{is, host}, patterns, inherits)
-		if slices.EqualFunc(permissions, elsewhere, Permission.equal) {
-			continue
-		}
-		if but = append(but, host); len(permissions) > 0 || inherits {
-			changes = append(changes, Change{From: Addresses{Only: []string{host}}, Rights: permissions, Inherits: inherits})
-		}
+	hosts := c.hostsOf(was, is)
+	from := map[string][]Permission{}
+	for _, host := range append([]string{""}, hosts...) {
+		from[host] = c.permissions(Requester{was, host}, Requester{is, host}, patterns, inherits)
 	}
-	if len(elsewhere) > 0 || inherits {
-		changes = slices.Insert(changes, 0, Change{From: Addresses{But: but}, Rights: elsewhere, Inherits: inherits})
+	hosts = aclhost.Exceptions(hosts, func(a, b string) bool { return slices.EqualFunc(from[a], from[b], Permission.equal) })
+	but := map[string][]string{}
+	for _, host := range hosts {
+		around := aclhost.Around(host, hosts)
+		but[around] = append(but[around], host)
+	}
+	if len(from[""]) > 0 || inherits {
+		changes = append(changes, Change{From: Addresses{But: but[""]}, Rights: from[""], Inherits: inherits})
+	}
+	for _, host := range hosts {
+		if len(from[host]) > 0 || inherits {
+			changes = append(changes, Change{From: Addresses{Only: []string{host}, But: but[host]}, Rights: from[host], Inherits: inherits})
+		}
 	}
 	return changes
 }

@@ -3,6 +3,8 @@ package access
 import (
 	"maps"
 	"slices"
+
+	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
 )
 
 // Grantee is the decision for one super user or principal with an ACL on a resource. Everybody
@@ -59,18 +61,9 @@ func byPrincipal(bindings []Binding) map[string][]Binding {
 
 func (x *Index) holder(principal string, need Requirement, hosts []string) Grantee {
 	holder := Grantee{Principal: principal, Decision: x.either(Requester{Principal: principal}, need)}
-	var others []string
-	var hostDecision Decision
-	for _, host := range hosts {
-		if decision := x.either(Requester{principal, host}, need); decision.Allowed != holder.Allowed {
-			others, hostDecision = append(others, host), decision
-		}
-	}
-	switch {
-	case holder.Allowed:
-		holder.From.But = others
-	case others != nil:
-		holder.From.Only, holder.Decision = others, hostDecision
+	holder.From.Only, holder.From.But = aclhost.Split(hosts, func(host string) bool { return x.either(Requester{principal, host}, need).Allowed })
+	if only := holder.From.Only; !holder.Allowed && only != nil {
+		holder.Decision = x.either(Requester{principal, only[len(only)-1]}, need)
 	}
 	return holder
 }

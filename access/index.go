@@ -5,6 +5,8 @@ import (
 	"iter"
 	"slices"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
 )
 
 // Config holds the broker settings that affect authorization.
@@ -103,7 +105,7 @@ func forRequester(found []Binding, principal, host string) iter.Seq[*Binding] {
 		for _, requester := range []string{principal, Everybody} {
 			from, _ := slices.BinarySearchFunc(found, requester, comparePrincipal)
 			for i := from; i < len(found) && found[i].Principal == requester; i++ {
-				if b := &found[i]; (b.Host == Anywhere || b.Host == host) && !yield(b) {
+				if b := &found[i]; aclhost.Matches(b.Host, host) && !yield(b) {
 					return
 				}
 			}

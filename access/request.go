@@ -3,6 +3,8 @@ package access
 import (
 	"slices"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
 )
 
 // Request is something that a client asks of a KRaft cluster. Brokers authorize it with several
@@ -142,7 +144,7 @@ func (x *Index) writesAnyTopic(requester Requester) Decision {
 }
 
 func (b Binding) appliesTo(requester Requester) bool {
-	return (b.Principal == requester.Principal || b.Principal == Everybody) && (b.Host == Anywhere || b.Host == requester.Host)
+	return (b.Principal == requester.Principal || b.Principal == Everybody) && aclhost.Matches(b.Host, requester.Host)
 }
 
 // DecidingHost returns a client address from which a request has a different result than from

@@ -3,6 +3,8 @@ package access
 import (
 	"maps"
 	"slices"
+
+	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
 )
 
 // Translate returns the ACLs to add so that each new principal has the permissions of its old one.
@@ -37,7 +39,7 @@ func CompareAs(before, after *Index, was, is string) []Change {
 // one address, such as a proxy's, wherever it runs.
 func (x *Index) BoundToHosts(principal, address string) (bound []Binding) {
 	for _, b := range x.bindings {
-		if b.Host == Anywhere || b.Host == address || !b.appliesTo(Requester{principal, b.Host}) {
+		if aclhost.Matches(b.Host, address) || !b.appliesTo(Requester{principal, b.Host}) {
 			continue
 		}
 		if slices.ContainsFunc(x.names(b.Pattern), func(name string) bool {

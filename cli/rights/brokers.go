@@ -180,6 +180,11 @@ func (r *aclOptions) readBrokers(ctx context.Context, all *inventory.Set) (strin
 	all.Config.AllowIfNone = all.Config.AllowIfNone || s.config.AllowIfNone
 	if r.brokers.live {
 		all.Configured, all.Proxied = all.Configured || s.superUsersKnown && s.allowIfNoneKnown, s.proxied
+		var versions []int
+		for _, broker := range r.brokers.chosen.Brokers {
+			versions = append(versions, broker.Process.VersionNumber())
+		}
+		all.SetRanges(versions)
 	}
 	if s.undecided != nil {
 		all.Undecided = s.undecided

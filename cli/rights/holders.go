@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
 )
 
 // holdersOfRequest returns the items of who-can. A principal is allowed if can-i would say yes.
@@ -73,18 +74,15 @@ func sortedSet(texts []string) []string {
 
 // holderFor decides a request from each of the addresses that ACLs name, and from all others.
 func holderFor(index *access.Index, principal string, request access.Request, hosts []string) holder {
-	checks := index.Checks(access.Requester{Principal: principal}, request)
-	usual := access.Allowed(checks)
-	item := holder{Principal: principal, Allowed: usual}
-	for _, host := range hosts {
-		switch own := index.Checks(access.Requester{Principal: principal, Host: host}, request); {
-		case access.Allowed(own) == usual:
-		case usual:
-			item.NotFrom = append(item.NotFrom, host)
-		default:
-			item.Allowed, item.From, checks = true, append(item.From, host), own
-		}
+	from := func(host string) []access.Check {
+		return index.Checks(access.Requester{Principal: principal, Host: host}, request)
 	}
+	item, checks := holder{Principal: principal}, from("")
+	item.From, item.NotFrom = aclhost.Split(hosts, func(host string) bool { return access.Allowed(from(host)) })
+	if !access.Allowed(checks) && item.From != nil {
+		checks = from(item.From[len(item.From)-1])
+	}
+	item.Allowed = access.Allowed(checks)
 	var reasons []string
 	for _, check := range checks {
 		if check.Allowed != item.Allowed {

@@ -40,7 +40,7 @@ func (q *canIOptions) listPermissions(all *inventory.Set, principal string) erro
 		}
 		return acls
 	}
-	changes := access.Compare(access.New(nil, access.Config{}), all.Partitions.Index(asOwn(all.Bindings), all.Config))
+	changes := access.Compare(access.New(nil, access.Config{}), all.IndexOf(asOwn(all.Bindings)))
 	own := changesOf(changes, principal, principal)
 	switch {
 	case len(own) == 0: // it has what all others have

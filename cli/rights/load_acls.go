@@ -131,6 +131,9 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 	if err := r.selected().Finish(all); err != nil {
 		return nil, err
 	}
+	if err := all.RangeDoubt(); err != nil && !r.ChangesACLs {
+		r.Warn(err)
+	}
 	if len(all.Bindings)+len(all.Uncertain)+len(all.REST) == 0 {
 		advice := "; check whether the command that produced it failed"
 		if all.Described && all.Cluster != "" {

@@ -131,6 +131,8 @@ type addresses struct {
 
 func (a addresses) String() string {
 	switch {
+	case a.From != nil && a.NotFrom != nil:
+		return "only from " + strings.Join(a.From, ", ") + ", and not from " + strings.Join(a.NotFrom, ", ")
 	case a.From != nil:
 		return "only from " + strings.Join(a.From, ", ")
 	case a.NotFrom != nil:

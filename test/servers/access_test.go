@@ -21,13 +21,10 @@ var (
 // perCluster is the number of queries per random ACL set.
 const perCluster = 250
 
-// authorizers are the Kafka releases whose StandardAuthorizer is the reference.
-var authorizers = KafkaReleases
-
 func TestDecisionsMatchStandardAuthorizer(t *testing.T) {
-	for _, r := range authorizers {
+	for _, r := range pluginReleases {
 		t.Run(r.Version, func(t *testing.T) {
-			g := &generator{Rand: rand.New(rand.NewPCG(*seed, 0)), major: r.Version[:1]}
+			g := &generator{Rand: rand.New(rand.NewPCG(*seed, 0)), major: r.Version[:1], ranges: r.Version >= "4.4"}
 			for len(g.asked) < *decisions {
 				g.cluster()
 			}
@@ -73,6 +70,7 @@ func kafkaDecides(t *testing.T, r Release, questions *bytes.Buffer) (answers []b
 type generator struct {
 	*rand.Rand
 	major   string
+	ranges  bool
 	text    bytes.Buffer
 	asked   []question
 	answers []bool
@@ -107,6 +105,9 @@ func (g *generator) operation(from access.Operations) access.Operations {
 
 func (g *generator) binding() access.Binding {
 	b := access.Binding{Principal: pick(g, principals), Host: pick(g, hosts), Operation: g.operation(^access.Operations(0)), Deny: g.IntN(5) == 0}
+	if g.ranges && g.IntN(3) == 0 {
+		b.Host = pick(g, []string{"10.0.0.0/8", "10.0.0.3/31", "010.0.0.1/32", "0.0.0.0/0", "127.0.0.0/30", "fd00::/8", "fd00:0:0:0:0:0:0:00/127", "::/0"})
+	}
 	b.Resource, b.Name, b.Prefixed = pick(g, resources), g.name(), g.IntN(2) == 0
 	if !b.Prefixed && g.IntN(3) == 0 {
 		b.Name = access.Anything
@@ -143,7 +144,7 @@ func (g *generator) cluster() {
 				name = near.Name + pick(g, []string{"", "", "a", ".b"})
 			}
 		}
-		who := access.Requester{Principal: pick(g, append(principals[:4:4], "User:nobody")), Host: pick(g, []string{"10.0.0.1", "127.0.0.6", "10.0.0.2"})}
+		who := access.Requester{Principal: pick(g, append(principals[:4:4], "User:nobody")), Host: pick(g, []string{"10.0.0.1", "127.0.0.6", "10.0.0.2", "fd00:0:0:0:0:0:0:1"})}
 		operation := g.operation(resource.Operations())
 		text := fmt.Sprintf("Q\t%s\t%s\t%s\t%s\t%s\n", who.Principal, who.Host, operation, resource, name)
 		answer := index.Decide(who, operation, resource, name).Allowed

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -34,7 +35,7 @@ func newRights(s *Source) *rights {
 	r := &rights{Source: s, byPrincipal: map[string][]access.Binding{}}
 	var least, most []access.Binding
 	for i, b := range slices.Concat(s.ACLs, s.Uncertain) {
-		if b.Resource != access.Topic || b.Host != access.Anywhere && s.Host != "" && b.Host != s.Host {
+		if b.Resource != access.Topic || s.Host != "" && !aclhost.Matches(b.Host, s.Host) {
 			continue
 		}
 		certain := i < len(s.ACLs) && (b.Host == access.Anywhere || s.Host != "")

@@ -82,6 +82,8 @@ type BrokerConfig struct {
 	*pods.Authorization
 	Origin
 	Partitions PartitionSupport
+	// Version is the number of their Kafka version, or 0 if that is unknown.
+	Version int
 	// Node locates them in their Kafka cluster.
 	Node func() *topology.Node
 }

@@ -70,11 +70,14 @@ func (sel *Selection) Choose(all *Set) error {
 	problems := []error{all.gather(members, brokers), inv.checkVersions(members, brokers)}
 	all.Proxied = slices.ContainsFunc(brokers, func(s *BrokerConfig) bool { return s.Proxied }) && !slices.ContainsFunc(brokers, func(s *BrokerConfig) bool { return !s.Proxied && !s.IsResource() })
 	resource := slices.ContainsFunc(brokers, (*BrokerConfig).IsResource)
+	var versions []int
 	for _, one := range brokers {
 		if !sel.ACLsOnly {
 			sel.Configure(all, one, resource)
+			versions = append(versions, one.Version)
 		}
 	}
+	all.SetRanges(versions)
 	sel.SetSupport(all, brokers)
 	return errors.Join(problems...)
 }

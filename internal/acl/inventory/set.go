@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/mesh"
 )
 
 // Set holds the loaded ACLs and the related configuration.
@@ -19,6 +20,8 @@ type Set struct {
 	REST       []access.Binding
 	Config     access.Config
 	Partitions PartitionSupport
+	// Ranges is whether the brokers match address ranges. It is empty if their version is unknown.
+	Ranges mesh.Answer
 	// Configured is true if an object provides the broker config. Managed is true if an operator
 	// manages all ACLs.
 	Configured, Managed bool
@@ -55,7 +58,15 @@ type Set struct {
 }
 
 // Index returns the index of the ACLs that are certainly in force.
-func (set *Set) Index() *access.Index { return set.Partitions.Index(set.Bindings, set.Config) }
+func (set *Set) Index() *access.Index { return set.IndexOf(set.Bindings) }
+
+// IndexOf returns the index of some ACLs on the same brokers.
+func (set *Set) IndexOf(acls []access.Binding) *access.Index {
+	if set.Ranges == mesh.No {
+		acls = withoutRanges(acls)
+	}
+	return set.Partitions.Index(acls, set.Config)
+}
 
 // AnyACLs returns the ACLs that allow and deny the most, to stand for those in a file that is not read.
 func AnyACLs() (all []access.Binding) {

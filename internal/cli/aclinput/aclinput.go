@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
@@ -112,6 +113,7 @@ func AddObject(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeli
 		answer, why := p.PartitionACLs(ctx, object)
 		inv.Brokers = append(inv.Brokers, &inventory.BrokerConfig{
 			Authorization: authorization, Origin: from, Partitions: inventory.SupportOf(answer, why, authorization.Brokers), Node: nodeOf(ctx, inv, p, object),
+			Version: versionOf(ctx, p, object),
 		})
 	}
 	inv.Listeners = append(inv.Listeners, listeners...)
@@ -120,6 +122,21 @@ func AddObject(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeli
 		inv.Note(from, authorization != nil)
 	}
 	return err
+}
+
+// versionOf returns the version number of an object's brokers, or 0.
+func versionOf(ctx context.Context, p *pipeline.Pipeline, object pipeline.Request) int {
+	if version := object.Root.At("spec", "kafka", "version").Text(); version != "" { // of Strimzi's resource
+		return catalogue.VersionNumber(version)
+	}
+	if own := p.Client(ctx, object); own != nil {
+		for _, process := range own.Processes {
+			if process.Role == catalogue.Broker {
+				return process.VersionNumber()
+			}
+		}
+	}
+	return 0
 }
 
 // nodeOf locates an object's brokers in their cluster. It does so on first use, when all Services are known.
