@@ -7,12 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.apache.kafka.common.utils.SecurityUtils;
 import org.apache.kafka.metadata.authorizer.StandardAcl;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.authorizer.Action;
@@ -48,22 +49,28 @@ public class Decisions {
                     acls.clear();
                     loaded = false;
                 }
-                case "A" -> acls.put(new Uuid(1, acls.size() + 1), new StandardAcl(SecurityUtils.resourceType(field[1]), field[2],
-                    PatternType.fromString(field[3]), field[4], field[5], SecurityUtils.operation(field[6]), SecurityUtils.permissionType(field[7])));
+                case "A" -> acls.put(new Uuid(1, acls.size() + 1), new StandardAcl(ResourceType.valueOf(constant(field[1])), field[2],
+                    PatternType.fromString(field[3]), field[4], field[5], AclOperation.valueOf(constant(field[6])), AclPermissionType.valueOf(constant(field[7]))));
                 default -> {
                     if (!loaded) {
                         authorizer.loadSnapshot(acls);
                         authorizer.completeInitialLoad();
                         loaded = true;
                     }
-                    Client client = new Client(SecurityUtils.parseKafkaPrincipal(field[1]), InetAddress.getByName(field[2]));
-                    Action action = new Action(SecurityUtils.operation(field[3]),
-                        new ResourcePattern(SecurityUtils.resourceType(field[4]), field[5], PatternType.LITERAL), 1, false, false);
+                    String[] principal = field[1].split(":", 2);
+                    Client client = new Client(new KafkaPrincipal(principal[0], principal[1]), InetAddress.getByName(field[2]));
+                    Action action = new Action(AclOperation.valueOf(constant(field[3])),
+                        new ResourcePattern(ResourceType.valueOf(constant(field[4])), field[5], PatternType.LITERAL), 1, false, false);
                     answers.append(authorizer.authorize(client, List.of(action)).get(0) == AuthorizationResult.ALLOWED).append('\n');
                 }
             }
         }
         new PrintStream(System.out, true, StandardCharsets.UTF_8).print(answers);
+    }
+
+    /** Turns TransactionalId into TRANSACTIONAL_ID. */
+    private static String constant(String name) {
+        return name.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(java.util.Locale.ROOT);
     }
 
     private static StandardAuthorizer authorizer(String superUsers, String allowIfNone) throws Exception {
