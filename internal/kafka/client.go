@@ -176,12 +176,21 @@ func metadataRequest(topics ...string) *kmsg.MetadataRequest {
 
 // ClusterID returns the ID of the Kafka cluster. It requires no permission.
 func (c *Client) ClusterID(ctx context.Context) (string, error) {
+	id, _, err := c.Identify(ctx)
+	return id, err
+}
+
+// Identify is like ClusterID, and also returns the hosts that the brokers advertise.
+func (c *Client) Identify(ctx context.Context) (id string, hosts []string, err error) {
 	response, address, err := c.metadata(ctx)
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
 	if response.ClusterID == nil || *response.ClusterID == "" {
-		return "", fmt.Errorf("%s reports no cluster ID; try again when the broker has started", address)
+		return "", nil, fmt.Errorf("%s reports no cluster ID; try again when the broker has started", address)
 	}
-	return *response.ClusterID, nil
+	for _, broker := range response.Brokers {
+		hosts = append(hosts, broker.Host)
+	}
+	return *response.ClusterID, hosts, nil
 }

@@ -57,15 +57,17 @@ func (r *reconciler) connect(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if name, _ := r.clusterIDs.LoadOrStore(id, r.cluster.Name); name != r.cluster.Name {
-		return fmt.Errorf("%s and %s have the same Kafka cluster ID, and would remove each other's ACLs; correct rbacSync.clusters", name, r.cluster.Name)
+	if !r.options.Shadow { // it changes no ACL, and must not write a marker
+		if err := r.connections.add(ctx, r.cluster.Name, connection{id, options}); err != nil {
+			return r.withAdvice(err)
+		}
 	}
 	r.log.Info("connected", "bootstrap", r.bootstrap, "clusterID", id, "owner", r.owner)
 	return nil
 }
 
 func (r *reconciler) disconnect() {
-	if r.kafka != nil {
+	if r.connections.remove(r.cluster.Name); r.kafka != nil {
 		r.kafka.Close()
 		r.kafka = nil
 	}
@@ -95,26 +97,28 @@ func (r *reconciler) discover(ctx context.Context, options kafka.Options) (found
 	if len(addresses) == 0 {
 		return nil, fmt.Errorf("no Service in namespace %s has one of the ports %v; create one, or set a bootstrap address in rbacSync.clusters", r.cluster.Namespace, r.options.IdentityPorts)
 	}
-	ctx, cancel := context.WithTimeout(ctx, discoveryTimeout)
-	defer cancel()
-	ids, failures := make([]string, len(addresses)), make([]error, len(addresses))
+	all := make([]reached, len(addresses))
 	var attempts sync.WaitGroup
 	for i, address := range addresses {
-		attempts.Go(func() { ids[i], failures[i] = clusterIDAt(ctx, options, address) })
+		attempts.Go(func() { all[i] = reach(ctx, options, address) })
 	}
 	attempts.Wait()
-	first := slices.Index(failures, nil)
-	if first < 0 {
-		return nil, fmt.Errorf("no broker responds in namespace %s; check that they run and that their policies admit the controller (%w)", r.cluster.Namespace, failures[0])
+	failure := all[0].err
+	if all = slices.DeleteFunc(all, func(one reached) bool { return one.err != nil }); len(all) == 0 {
+		return nil, fmt.Errorf("no broker responds in namespace %s; check that they run and that their policies admit the controller (%w)", r.cluster.Namespace, failure)
 	}
-	for i, address := range addresses {
-		if failures[i] != nil {
-			continue
+	for i, one := range all {
+		same := one.id == all[0].id
+		// Within a namespace, a host belongs to one cluster.
+		if same && i > 0 && !r.options.Shadow && !slices.ContainsFunc(one.hosts, func(host string) bool { return host != "localhost" && slices.Contains(all[0].hosts, host) }) {
+			if same, err = sameCluster(ctx, all[0].options, one.options); err != nil {
+				return nil, r.withAdvice(err)
+			}
 		}
-		if ids[i] != ids[first] {
-			return nil, fmt.Errorf("%s and %s are different Kafka clusters; give each its bootstrap address in rbacSync.clusters", addresses[first], address)
+		if !same {
+			return nil, fmt.Errorf("%s and %s are different Kafka clusters; give each its bootstrap address in rbacSync.clusters", found[0], one.options.Bootstrap[0])
 		}
-		found = append(found, address)
+		found = append(found, one.options.Bootstrap[0])
 	}
 	return found, nil
 }
@@ -140,12 +144,23 @@ func identityAddresses(services []corev1.Service, ports []int) []string {
 	return append(balanced, headless...)
 }
 
-func clusterIDAt(ctx context.Context, options kafka.Options, address string) (string, error) {
+// reached is what responds at one address.
+type reached struct {
+	connection
+	hosts []string
+	err   error
+}
+
+func reach(ctx context.Context, options kafka.Options, address string) (at reached) {
+	ctx, cancel := context.WithTimeout(ctx, discoveryTimeout)
+	defer cancel()
 	options.Bootstrap = []string{address}
 	c, err := kafka.Connect(options)
 	if err != nil {
-		return "", err
+		return reached{err: err}
 	}
 	defer c.Close()
-	return c.ClusterID(ctx)
+	at.options = options
+	at.id, at.hosts, at.err = c.Identify(ctx)
+	return at
 }

@@ -51,8 +51,8 @@ type reconciler struct {
 	teams    statusWriter
 	// audit is nil unless the audit log is on.
 	audit *auditLog
-	// clusterIDs maps the ID of each Kafka cluster to the name under which it is reconciled.
-	clusterIDs *sync.Map
+	// connections is shared by all reconcilers.
+	connections *connections
 
 	// kafka is nil until the first round, and after a failed one. bootstrap holds its addresses.
 	kafka     admin

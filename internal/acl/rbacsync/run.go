@@ -3,7 +3,6 @@ package rbacsync
 import (
 	"context"
 	"fmt"
-	"sync"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -99,12 +98,12 @@ func setUp(m manager.Manager, options *Options, metrics *Metrics) error {
 			return err
 		}
 	}
-	clusters, seen := reconcilers{}, &sync.Map{}
+	clusters, connected := reconcilers{}, newConnections()
 	var all []reconcile.Request
 	for _, cluster := range options.Clusters {
 		clusters[cluster.Name] = &reconciler{
 			options: options, cluster: cluster, reader: m.GetAPIReader(), mapper: m.GetRESTMapper(), metrics: metrics,
-			log: options.Logger.With("kafka", cluster.Name), events: events, publish: status.Record, clusterIDs: seen, removals: removals{},
+			log: options.Logger.With("kafka", cluster.Name), events: events, publish: status.Record, connections: connected, removals: removals{},
 			teams: teams, audit: audit, writer: m.GetClient(), policies: newRESTPolicies(&options.Config, cluster.Name),
 		}
 		all = append(all, reconcile.Request{NamespacedName: client.ObjectKey{Name: cluster.Name}})

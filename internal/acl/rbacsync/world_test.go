@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -71,7 +70,7 @@ func newWorld(t *testing.T, config string) *world {
 	w := &world{t: t, acls: map[access.Binding]bool{}}
 	w.r = &reconciler{
 		options: options, cluster: parsed.Clusters[0], reader: w, mapper: mapper, metrics: NewMetrics(), log: options.Logger,
-		events: newEventWriter(nil, options), clusterIDs: &sync.Map{}, bootstrap: []string{"main-kafka-bootstrap.bus:9092"},
+		events: newEventWriter(nil, options), connections: newConnections(), bootstrap: []string{"main-kafka-bootstrap.bus:9092"},
 		removals: removals{}, publish: func(status rbacstatus.Cluster) { w.status = status },
 		teams: w,
 	}
