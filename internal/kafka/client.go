@@ -44,6 +44,8 @@ type Options struct {
 	SASL sasl.Mechanism
 	// NeedsToken is true if the config selects OAUTHBEARER and names no token. Call UseToken then.
 	NeedsToken bool
+	// User is the Kubernetes user that the client reports in its client ID, for the brokers' audit log.
+	User string
 	// Dial replaces the network. Bootstrap must then list each broker once, because no other
 	// address is used.
 	Dial func(ctx context.Context, address string) (net.Conn, error)
@@ -72,7 +74,7 @@ func Connect(options Options) (*Client, error) {
 	versions := kversion.Stable()
 	versions.SetMaxKeyVersion(kmsg.Metadata.Int16(), metadataVersion)
 	settings := []kgo.Opt{
-		kgo.SeedBrokers(options.Bootstrap...), kgo.ClientID("sluice"), kgo.Dialer(options.dial), kgo.MaxVersions(versions),
+		kgo.SeedBrokers(options.Bootstrap...), kgo.ClientID(options.clientID()), kgo.Dialer(options.dial), kgo.MaxVersions(versions),
 		kgo.RequestTimeoutOverhead(requestTimeout), kgo.RequestRetries(1), kgo.ConnIdleTimeout(idleTimeout),
 		kgo.BrokerMaxReadBytes(maxResponseSize), kgo.DisableClientMetrics(),
 	}
@@ -84,6 +86,16 @@ func Connect(options Options) (*Client, error) {
 		return nil, fmt.Errorf("connecting to %s: %w", strings.Join(options.Bootstrap, ","), err)
 	}
 	return &Client{options: options, client: client, seeds: client.SeedBrokers()}, nil
+}
+
+// maxUser leaves the client ID whole in the audit log.
+const maxUser = 256
+
+func (o *Options) clientID() string {
+	if o.User == "" {
+		return "sluice"
+	}
+	return "sluice:" + strings.ToValidUTF8(o.User[:min(len(o.User), maxUser)], "")
 }
 
 // Close closes all connections.

@@ -213,3 +213,16 @@ func TestAllowIfNoneNeedsEvidenceFromEveryBroker(t *testing.T) {
 		})
 	}
 }
+
+func TestTheClientIDNamesTheUser(t *testing.T) {
+	requests := make(chan string, 8)
+	address := kafkatest.Listen(t, func(connection io.ReadWriter) {
+		request := make([]byte, 4096)
+		n, _ := connection.Read(request)
+		requests <- string(request[:n])
+	})
+	_, _ = connect(t, Options{Bootstrap: []string{address}, User: "oidc:ops@example.com"}).ClusterID(t.Context())
+	if got := <-requests; !strings.Contains(got, "sluice:oidc:ops@example.com") {
+		t.Errorf("the request is %q", got)
+	}
+}

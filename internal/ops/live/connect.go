@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	authenticationv1 "k8s.io/api/authentication/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 
@@ -107,7 +108,7 @@ func (c *Cluster) Connect(ctx context.Context, security kafka.Options, wanted st
 	if err := checkPermission(ctx, config, running[0]); err != nil {
 		return nil, err
 	}
-	options.Dial = c.dialer(routes)
+	options.Dial, options.User = c.dialer(routes), userOf(ctx, config)
 	var err error
 	if connection.Client, err = kafka.Connect(options); err != nil {
 		return nil, err
@@ -180,6 +181,17 @@ func checkPermission(ctx context.Context, config *rest.Config, broker *Broker) e
 		return ExplainForbidden(fmt.Errorf("port-forward to %s: %w", broker.Object, err))
 	}
 	return nil
+}
+
+// userOf returns the name under which the API server knows the caller, or "" if it does not say.
+func userOf(ctx context.Context, config *rest.Config) string {
+	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
+	defer cancel()
+	var review authenticationv1.SelfSubjectReview
+	if c, err := kube.NewClient(config); err != nil || c.Create(ctx, &review) != nil {
+		return ""
+	}
+	return review.Status.UserInfo.Username
 }
 
 // isForbidden also reads the text, because a failed upgrade does not keep the API server's status.
