@@ -5,15 +5,18 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/diagnosis"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -25,6 +28,7 @@ const shownCauses = 3
 func diagnoseCommand(a *app.App) *cobra.Command {
 	var output string
 	var allCauses bool
+	var in kube.Cluster
 	command := &cobra.Command{
 		Use:   "diagnose FILE|-...",
 		Short: "Find known problems in logs and suggest fixes",
@@ -43,7 +47,9 @@ default.
 
 For a request denied by Kafka's authorizer, diagnose prints the command that
 allows it: "sluice acl grant" for a client with mesh identity, and otherwise
-kafka-acls.sh. Decide whether the client should have that permission first.
+kafka-acls.sh. Decide whether the client should have that permission first. If
+another team owns the name, the command is a request to that team. For that,
+diagnose reads the delegations from --context-file, or else from the cluster.
 
 Use "-" for standard input. Logs may be in a tar archive, and compressed with
 gzip, zstd, xz or bzip2, up to 1 GiB uncompressed.
@@ -68,12 +74,14 @@ Exit codes:
   sluice diagnose -o json *.log | jq -r 'sort_by(-.count)[].rules[]'`,
 		Args: app.AtLeastOneFile,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			return diagnoseLogs(ctx, a, arguments, output, allCauses)
+			return diagnoseLogs(ctx, a, in, arguments, output, allCauses)
 		}),
 	}
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	command.Flags().BoolVar(&allCauses, "all-causes", false, "list all possible causes of each symptom, as JSON always does")
 	a.SettingsFlag(command)
+	a.ContextFlag(command)
+	cluster.Flags(command, &in)
 	return command
 }
 
@@ -90,9 +98,11 @@ type diagnoser struct {
 	shortened map[*diagnosis.Meaning]*diagnosis.Meaning
 	// controller is the principal of the Roles controller.
 	controller string
+	// delegations calls readDelegations once, if a denial needs them.
+	delegations func() (all []kafkaroles.Delegations, known bool)
 }
 
-func diagnoseLogs(ctx context.Context, a *app.App, arguments []string, output string, allCauses bool) error {
+func diagnoseLogs(ctx context.Context, a *app.App, in kube.Cluster, arguments []string, output string, allCauses bool) error {
 	config, err := a.Settings()
 	if err != nil {
 		return err
@@ -100,6 +110,7 @@ func diagnoseLogs(ctx context.Context, a *app.App, arguments []string, output st
 	controller := identity.ID{TrustDomain: cmp.Or(config.Identity.TrustDomain, surroundings.DefaultTrustDomain)}
 	controller.Namespace, controller.Account, _ = strings.Cut(cmp.Or(config.Roles.Controller, settings.DefaultController), "/")
 	d := &diagnoser{App: a, grants: map[*diagnosis.Sign][]string{}, controller: "User:" + controller.String()}
+	d.delegations = sync.OnceValues(func() ([]kafkaroles.Delegations, bool) { return readDelegations(ctx, a, in, config.Roles.Namespaces) })
 	if !allCauses {
 		d.shortened = map[*diagnosis.Meaning]*diagnosis.Meaning{}
 	}
@@ -189,22 +200,26 @@ func (d *diagnoser) isOwn(line string) bool {
 // remedy returns the commands that allow a denied request, given that of kafka-acls.sh.
 func (d *diagnoser) remedy(line diagnosis.Line, acl string) string {
 	missing, _ := access.ReadDenial(line.Text)
+	var comments []string
+	if !missing.Deny && missing.Operation == access.Describe && missing.Resource == access.Topic {
+		comments = append(comments, "Kafka checks Describe first. A producer also needs Write, and a consumer Read.")
+	}
 	// The Roles controller would never revoke an ACL from kafka-acls.sh.
-	grant, ok := kafkaroles.CommandFor(missing)
-	switch {
-	case !ok:
+	switch grant, client := kafkaroles.GrantFor(missing); {
+	case grant == nil:
 	case missing.Principal == d.controller && missing.Resource == access.Cluster:
 		return "sluice acl allow-controller --live"
 	case strings.HasSuffix(missing.Principal, "/sa/default"), strings.HasSuffix(missing.Principal, ":default"):
 		// A grant would reach every pod in the namespace that names no account.
 		return "kubectl set serviceaccount deployment/CLIENT ACCOUNT   # then grant access to that account, not to default"
 	default:
-		acl, d.grants[line.Sign] = grant, append(d.grants[line.Sign], grant)
+		if comment := d.askOwner(grant, client); comment != "" {
+			comments = append(comments, comment)
+		}
+		acl = grant.Command("")
+		d.grants[line.Sign] = append(d.grants[line.Sign], acl)
 	}
-	if !missing.Deny && missing.Operation == access.Describe && missing.Resource == access.Topic {
-		return acl + "\n    # Kafka checks Describe first. A producer also needs Write, and a consumer Read."
-	}
-	return acl
+	return strings.Join(append([]string{acl}, comments...), "\n    # ")
 }
 
 // writeSymptom prints a symptom with its most likely causes.

@@ -85,7 +85,7 @@ func (p *RolePlace) Steps(needs []access.Requirement) string {
 	}
 	var text strings.Builder
 	text.WriteString("grant it with a Role in " + where + "\n" + indent(strings.Join(commands, "")) + "which applies\n" + indent(strings.Join(manifests, "---\n")))
-	for _, doubt := range p.Doubts {
+	for _, doubt := range slices.Concat(p.Doubts, p.bypassedOwners(needs)) {
 		text.WriteString(doubt.Error() + "\n")
 	}
 	return text.String()

@@ -4,16 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
-	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/mesh"
 )
@@ -26,6 +23,7 @@ type RolePlace struct {
 	// Doubts lists what the user must confirm.
 	Doubts []error
 	target kafkaroles.Target
+	source *RoleSource
 	// cluster is the value of --cluster that selects the Kafka cluster again.
 	cluster string
 }
@@ -56,7 +54,7 @@ func (sel *Selection) quiet() *Selection {
 // PlaceRole returns the place for a grant to a principal, or to account if that has a name. team is the
 // namespace of the objects if it is not Kafka's.
 func (sel *Selection) PlaceRole(all *Set, principal string, account access.RoleSubject, team string) (*RolePlace, error) {
-	p := &RolePlace{}
+	p := &RolePlace{source: &all.Inventory.Roles}
 	own := sel.quiet()
 	if !all.hasRoles { // otherwise AddRoles has printed the assumptions
 		own.Notify = func(assumption error) { p.Doubts = append(p.Doubts, assumption) }
@@ -91,18 +89,12 @@ func (sel *Selection) oneCluster(all *Set) ([]*BrokerConfig, error) {
 	return brokers, nil
 }
 
-var spiffeAccount = regexp.MustCompile(`/ns/([^/]+)/sa/([^/]+)$`)
-
 // subject returns the service account that the controller gives this principal, or else the principal.
 func (p *RolePlace) subject(principal string, account access.RoleSubject) access.RoleSubject {
 	if account.Name != "" {
 		return account
 	}
-	namespace, name, _ := satoken.Account(principal)
-	if found := spiffeAccount.FindStringSubmatch(principal); len(found) > 2 {
-		namespace, name = found[1], found[2]
-	}
-	if identity.IsAccount(namespace+"/"+name) && (p.Account(namespace, name) == principal || p.target.Also != nil && p.target.Also(namespace, name) == principal) {
+	if namespace, name := kafkaroles.AccountIn(principal); name != "" && (p.Account(namespace, name) == principal || p.target.Also != nil && p.target.Also(namespace, name) == principal) {
 		return access.RoleSubject{Kind: "ServiceAccount", Namespace: namespace, Name: name}
 	}
 	return access.RoleSubject{Kind: "User", Name: principal}
@@ -164,7 +156,8 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 	for _, need := range request.Needs {
 		acls = append(acls, access.Binding{Pattern: need.Pattern, Principal: who.Principal, Host: access.Anywhere, Operation: need.Operation})
 	}
-	if doubts, err = p.checkDelegated(all.Inventory, acls); err != nil || restapi.Asked(request) != 0 {
+	doubts, err = p.checkDelegated(all.Inventory, acls)
+	if doubts = append(doubts, p.bypassedOwners(request.Needs)...); err != nil || restapi.Asked(request) != 0 {
 		return doubts, err
 	}
 	trial := &Set{Inventory: all.Inventory, Objects: all.Objects}
@@ -193,6 +186,19 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 		doubts = append(doubts, fmt.Errorf("the Roles controller manages no Kafka cluster in namespace %s; add it to rbacSync.clusters", p.target.Namespace))
 	}
 	return doubts, nil
+}
+
+// bypassedOwners names the teams whose names a Role in Kafka's namespace would grant.
+func (p *RolePlace) bypassedOwners(needs []access.Requirement) (doubts []error) {
+	if p.Namespace != p.target.Namespace || p.Namespace == "" {
+		return nil
+	}
+	grant := p.Grant
+	grant.Needs = needs
+	for _, advice := range grant.OwnerAdvice(p.source.Resolve(p.target).Delegations, p.cluster) {
+		doubts = append(doubts, errors.New(advice))
+	}
+	return doubts
 }
 
 // checkDelegated is the part of CheckGrant for a Role outside Kafka's namespace.

@@ -151,6 +151,28 @@ func (all Delegations) owner(b access.Binding) string {
 	}).Namespace
 }
 
+// Owned returns the names that a namespace owns. With a delegation that only lets it pass on read access,
+// it is their owner only if it is the one to ask.
+func (all Delegations) Owned(namespace string) (names []access.Pattern) {
+	for _, one := range all[namespace] {
+		if !slices.Contains(names, one.Pattern) && (!one.IsReadOnly() || all.owner(access.Binding{Pattern: one.Pattern, Operation: one.Operations}) == namespace) {
+			names = append(names, one.Pattern)
+		}
+	}
+	return names
+}
+
+// Owners returns the namespace to ask for each requirement that has one.
+func (all Delegations) Owners(needs []access.Requirement) map[string][]access.Requirement {
+	owners := map[string][]access.Requirement{}
+	for _, need := range needs {
+		if owner := all.owner(access.Binding{Pattern: need.Pattern, Operation: need.Operation}); owner != "" {
+			owners[owner] = append(owners[owner], need)
+		}
+	}
+	return owners
+}
+
 // split replaces All with single operations where a limited delegation covers only some. Otherwise
 // taking delete out of a delegation would also revoke read and write from the team's Roles with "*".
 func (all Delegations) split(namespace string, acls []access.Binding) (parts []access.Binding) {

@@ -1,12 +1,16 @@
 package kafkaroles
 
 import (
+	"fmt"
+	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 )
 
@@ -40,7 +44,7 @@ func (g *Grant) Command(cluster string) string {
 	if cluster != "" {
 		words = append(words, "--cluster", cluster)
 	}
-	if home, _, _ := strings.Cut(cluster, "/"); home != "" && g.Namespace != "" && g.Namespace != home {
+	if home, _, _ := strings.Cut(cluster, "/"); g.Namespace != "" && g.Namespace != home {
 		words = append(words, "--role-namespace", g.Namespace)
 	}
 	if g.Cluster != "" {
@@ -50,6 +54,29 @@ func (g *Grant) Command(cluster string) string {
 		words[i], _ = syntax.Quote(word, syntax.LangBash) // only fails for a null byte, which Manifest rejects
 	}
 	return "sluice acl grant " + strings.Join(words, " ") + " | kubectl apply -f -"
+}
+
+// OwnerAdvice says, for each owner whose approval a grant in Kafka's namespace would bypass, how to ask it
+// instead. cluster is as for Command.
+func (g *Grant) OwnerAdvice(all Delegations, cluster string) (advice []string) {
+	own, _, isAccount := g.Subject.Account()
+	owners := all.Owners(g.Needs)
+	for _, owner := range slices.Sorted(maps.Keys(owners)) {
+		if isAccount && owner == own {
+			continue
+		}
+		request, how := *g, "to request it from that namespace instead"
+		if request.Needs, request.Namespace = owners[owner], own; !isAccount {
+			request.Namespace, how = owner, "its administrators can grant it instead"
+		}
+		var commands []string
+		for _, part := range request.Split() {
+			commands = append(commands, part.Command(cluster))
+		}
+		advice = append(advice, fmt.Sprintf("%s belongs to namespace %s, and a Role in Kafka's namespace grants it without its approval; %s:\n  %s",
+			request.Needs[0].Pattern, owner, how, strings.Join(commands, "\n  ")))
+	}
+	return advice
 }
 
 // clientWords returns the arguments for the merged needs of a producer or consumer, or nil for others.
@@ -82,14 +109,29 @@ func resourceWords(p access.Pattern) []string {
 	}
 }
 
-// CommandFor returns the command that grants a missing Allow ACL to a service account. ok is false for other
-// principals, whose ACLs are usually managed otherwise, and for an ACL that a Role cannot express.
-func CommandFor(b access.Binding) (command string, ok bool) {
+// GrantFor returns the grant of a missing Allow ACL to a service account, and that account's namespace. g is
+// nil for other principals, whose ACLs are usually managed otherwise, and for an ACL that a Role cannot express.
+func GrantFor(b access.Binding) (g *Grant, namespace string) {
 	// The principal stays as it is, because its trust domain may not be that of the mesh.
-	g := Grant{Subject: access.RoleSubject{Kind: "User", Name: b.Principal}, Needs: []access.Requirement{{Operation: b.Operation, Pattern: b.Pattern}}}
+	g = &Grant{Subject: access.RoleSubject{Kind: "User", Name: b.Principal}, Needs: []access.Requirement{{Operation: b.Operation, Pattern: b.Pattern}}}
 	_, _, byToken := satoken.Account(b.Principal)
 	if _, err := g.Manifest(); err != nil || b.Deny || !byToken && !strings.HasPrefix(b.Principal, "User:spiffe://") {
-		return "", false
+		return nil, ""
 	}
-	return g.Command(""), true
+	namespace, _ = AccountIn(b.Principal)
+	return g, namespace
+}
+
+var spiffeAccount = regexp.MustCompile(`/ns/([^/]+)/sa/([^/]+)$`)
+
+// AccountIn returns the service account in the principal of a token or a SPIFFE ID, or empty strings.
+func AccountIn(principal string) (namespace, name string) {
+	namespace, name, _ = satoken.Account(principal)
+	if found := spiffeAccount.FindStringSubmatch(principal); found != nil {
+		namespace, name = found[1], found[2]
+	}
+	if !identity.IsAccount(namespace + "/" + name) {
+		return "", ""
+	}
+	return namespace, name
 }

@@ -131,3 +131,14 @@ func (o *Objects) WithContext() (all Objects) {
 	}
 	return all
 }
+
+// AllDelegations returns those of each Kafka cluster that may run in the namespaces.
+func (o *Objects) AllDelegations(kafkaNamespaces []string) (all []Delegations) {
+	for _, namespace := range kafkaNamespaces {
+		own := Objects{Roles: o.Roles, Bindings: slices.DeleteFunc(slices.Clone(o.Bindings), func(b *Binding) bool { return b.Namespace != namespace })}
+		for _, name := range append(o.Clusters(), "") {
+			all = append(all, own.Resolve(Target{Namespace: namespace, Name: name, Account: func(_, name string) string { return "User:" + name }}).Delegations)
+		}
+	}
+	return all
+}
