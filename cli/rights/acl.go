@@ -25,7 +25,7 @@ copy ACLs. Only apply and allow-controller modify a cluster's ACLs.`,
   sluice acl convert -f acls.txt -o roles --cluster kafka/events`,
 		Args: cobra.NoArgs,
 	}
-	command.AddCommand(aclAllowController(a), aclApply(a), aclDiff(a), aclConvert(a), aclGrant(a), aclLearn(a), aclStatus(a), aclTranslate(a))
+	command.AddCommand(aclAllowController(a), aclApply(a), aclDiff(a), aclConvert(a), aclDecline(a), aclGrant(a), aclLearn(a), aclStatus(a), aclTranslate(a))
 	return command
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 // checkApproval rejects all that looks as if it would narrow the grant of --request.
@@ -32,27 +33,35 @@ func checkApproval(flags *pflag.FlagSet, arguments []string) (err error) {
 	return err
 }
 
-// approve prints a Role and a binding for each service account in the request of --request.
-func (g *grantOptions) approve(ctx context.Context) error {
-	reader, err := connect(ctx, g.connection.Cluster)
+// findRequest returns an open request to a namespace, and whether the controller has several Kafka clusters.
+func findRequest(ctx context.Context, in kube.Cluster, owner, id string) (request *openRequest, several bool, err error) {
+	reader, err := connect(ctx, in)
 	if err != nil {
-		return err
+		return nil, false, err
 	}
-	owner := cmp.Or(g.Namespace, g.connection.Cluster.Namespace())
 	status, err := teamstatus.Read(ctx, reader, owner)
 	if err != nil {
-		return err
+		return nil, false, err
 	}
 	open := openRequests(status)
-	at := slices.IndexFunc(open, func(one openRequest) bool { return one.ID == g.request })
+	at := slices.IndexFunc(open, func(one openRequest) bool { return one.ID == id })
 	if at < 0 {
-		return fmt.Errorf("namespace %s has no open request with the ID %q, which changes with the request; sluice acl status -n %[1]s shows the current IDs", owner, g.request)
+		return nil, false, fmt.Errorf("namespace %s has no open request with the ID %q, which changes with the request; sluice acl status -n %[1]s shows the current IDs", owner, id)
 	}
-	request := &open[at]
+	return &open[at], len(status.Clusters) > 1, nil
+}
+
+// approve prints a Role and a binding for each service account in the request of --request.
+func (g *grantOptions) approve(ctx context.Context) error {
+	owner := cmp.Or(g.Namespace, g.connection.Cluster.Namespace())
+	request, several, err := findRequest(ctx, g.connection.Cluster, owner, g.request)
+	if err != nil {
+		return err
+	}
 	var manifests []string
 	for _, account := range slices.Sorted(maps.Keys(request.Accounts)) {
 		grant := kafkaroles.Grant{Namespace: owner, Subject: accountSubject(request.Namespace, account)}
-		if len(status.Clusters) > 1 {
+		if several {
 			grant.Cluster = request.Cluster
 		}
 		for _, b := range request.Accounts[account] {

@@ -33,8 +33,8 @@ func aclStatus(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "status [ROLEBINDING...]",
 		Short: "Show whether a namespace's RoleBindings are applied in Kafka",
-		Long: `Show what the Roles controller has made of each RoleBinding in a namespace, and
-the requests of other namespaces that wait for its approval.
+		Long: `Show what the Roles controller has made of each RoleBinding in a namespace, who
+has access to the names that it owns, and the requests that wait for its answer.
 
 A binding is applied, partly applied, refused, requested (it waits for the owner
 of a name) or pending (the controller has not applied this version yet).
@@ -44,7 +44,8 @@ The command needs the namespace's view role, and no access to Kafka. To tell
 whether the status is that of the latest change, which --wait requires, it also
 needs to list the namespace's Roles and RoleBindings.
 
---wait waits for approvals and revocations too, and ends early on a refusal.
+--wait waits for approvals and revocations too, and ends early if a binding is
+refused or a request is declined.
 
 Exit codes:
   0  all bindings are applied, and all revocations are done
@@ -73,6 +74,10 @@ type statusResult struct {
 	Namespace string           `json:"namespace"`
 	Bindings  []teamstatus.Row `json:"bindings"`
 	Requests  []openRequest    `json:"requests"`
+	// MoreRequests counts those that are only shown once others are answered.
+	MoreRequests int `json:"moreRequests,omitempty"`
+	// Access maps each Kafka cluster to the permissions on the namespace's names, by who granted them.
+	Access map[string][]teamstatus.Grants `json:"access,omitempty"`
 	// Delegated maps each Kafka cluster to the names that the namespace may grant.
 	Delegated map[string][]string `json:"delegated"`
 	// Revoking counts the revoked ACLs that Kafka still has.
@@ -160,7 +165,7 @@ func (s *statusOptions) read(ctx context.Context, reader client.Reader, names []
 	}
 	result := &statusResult{
 		Namespace: s.Namespace, Bindings: append([]teamstatus.Row{}, status.Review(objects, names, time.Now())...),
-		Requests: openRequests(status), Delegated: map[string][]string{}, Current: objects != nil,
+		Requests: openRequests(status), Access: map[string][]teamstatus.Grants{}, Delegated: map[string][]string{}, Current: objects != nil,
 	}
 	if len(status.Clusters) == 0 {
 		result.Unknown = append(result.Unknown, fmt.Sprintf("the Roles controller has reported nothing for namespace %s; check the name, and that the controller runs", s.Namespace))
@@ -170,11 +175,14 @@ func (s *statusOptions) read(ctx context.Context, reader client.Reader, names []
 		if result.Revoking += c.Revoking; len(c.Delegated) > 0 {
 			result.Delegated[c.Name] = c.Delegated
 		}
-		if err := c.CheckCurrent(time.Now()); err != nil && len(c.Delegated) > 0 && len(names) == 0 {
-			result.Unknown = append(result.Unknown, "there may be other requests, because "+err.Error())
+		if result.MoreRequests += c.MoreRequests; len(c.Owned) > 0 && len(names) == 0 {
+			result.Access[c.Name] = append([]teamstatus.Grants{}, c.Access...)
+		}
+		if err := c.CheckComplete(s.Namespace, time.Now()); err != nil {
+			result.Unknown = append(result.Unknown, "revoked access may still work, and there may be other grants and requests, because "+err.Error())
 		}
 		if c.Truncated && len(names) == 0 {
-			result.Unknown = append(result.Unknown, "the status has no room for all bindings and requests on Kafka cluster "+c.Name)
+			result.Unknown = append(result.Unknown, "the status has no room for all bindings on Kafka cluster "+c.Name)
 		}
 	}
 	return result, nil

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -96,7 +98,7 @@ func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
 	addresses := map[string]string{}
 	var clusters, ports []string
 	for _, name := range []string{"events", "ledger"} {
-		local := kafkatest.Start(t, kafkatest.StoreACLs(name))
+		local := kafkatest.Start(t, kafkatest.StoreACLs("one-id"))
 		_, port, _ := net.SplitHostPort(local)
 		// The controller only needs its first address.
 		addresses[name], ports = name+"."+w.kafka+":"+port, append(ports, port)
@@ -170,10 +172,23 @@ func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
 		m.sees("audit", 0, "audit/incomplete", "permission to list")
 	}
 	requester.sees("acl grant produce billing.books --as pod/books --role-namespace "+billing, 0, "kafka.sluice.dev/cluster: ledger")
-	owner.sees("who-can read topic shop.orders --cluster events", 0, "ok  "+invoices, "??  User:*")
+	owner.sees("who-can read topic shop.orders --cluster events", 0, "ok  "+invoices, "ok  User:spiffe://td/ns/vault/sa/backup", "NO  User:*")
+	owner.sees("who-can read topic billing.books --cluster events", 0, "??  User:*")
+	owner.sees("can-i write topic shop.orders --as vault/backup --cluster events", 1, "no: ")
+	owner.sees("acl status", 0, "from namespace "+w.kafka+":\n    User:spiffe://td/ns/vault/sa/backup may Read all topics")
+	denial := filepath.Join(t.TempDir(), "log")
+	if err := os.WriteFile(denial, []byte("INFO Principal = "+invoices+" is Denied operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:shop.orders for request = Produce\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for config, want := range map[string]string{w.admin: `belongs to namespace "` + shop, requester.config: "If another team owns this name"} {
+		var out strings.Builder
+		if cli.Run(t.Context(), []string{"diagnose", denial, "--kubeconfig", config}, strings.NewReader(""), &out, &out); !strings.Contains(out.String(), want) || !strings.Contains(out.String(), "--role-namespace "+billing) {
+			t.Errorf("diagnose prints %s", &out)
+		}
+	}
 	member{t, shop, viewer.config}.sees("audit", 2, "name your own with -n")
 
-	for namespace, hidden := range map[string]string{billing: "salaries|payroll|backup", shop: "backup"} {
+	for namespace, hidden := range map[string]string{billing: "salaries|payroll|backup", shop: "billing\\.books"} {
 		var status corev1.ConfigMap
 		err := plane.client.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: teamstatus.ConfigMap}, &status)
 		if err != nil || regexp.MustCompile(hidden).MatchString(status.Data[teamstatus.Key]) || len(status.Labels)+len(status.Annotations) > 0 || len(status.OwnerReferences) != 1 {
@@ -192,6 +207,13 @@ func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
 		}
 	}
 	requester.sees("can-i read topic shop.orders --as pod/invoices", 1, "no: "+invoices)
+
+	// The request has reopened. Declining it ends the requester's wait.
+	applyText(t, owner.sees(regexp.MustCompile(`acl decline \S+`).FindString(owner.sees("acl status", 0, "to decline")), 0, "kind: Role"))
+	asked(t, "acl status --wait --timeout 10m", billing, requester.config, "has declined this request", 1)
+	if status := owner.sees("acl status", 0, "may grant"); strings.Contains(status, "to approve") {
+		t.Errorf("the owner is still asked:\n%s", status)
+	}
 
 	// The status outlives the last grant, so that a pipeline can wait for its removal.
 	request.Rules = nil

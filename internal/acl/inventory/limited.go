@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
@@ -121,7 +122,10 @@ func (set *Set) useStatus(limited *Limits, c *teamstatus.Cluster) {
 	// The status shows what became of the other objects' ACLs.
 	set.Bindings = slices.DeleteFunc(set.Bindings, func(b access.Binding) bool { return set.UserOf(b.Principal) == nil })
 	set.Bindings = append(set.Bindings, teamstatus.Bindings(c.ACLs)...)
-	set.hasRoles, set.showsDenies, set.isComplete = true, true, c.AccountsOf(limited.Namespace)
+	for _, one := range c.Access {
+		set.Bindings = append(set.Bindings, slices.DeleteFunc(teamstatus.Bindings(one.ACLs), restapi.Is)...)
+	}
+	set.hasRoles, set.showsDenies, set.isComplete, set.showsAllOn = true, true, c.AccountsOf(limited.Namespace), c.ShowsAllOn
 	set.Doubts = append(set.Doubts, errors.New("this uses the ACLs of Kafka cluster "+c.Name+" that the Roles controller has reported to namespace "+limited.Namespace))
 }
 
@@ -132,11 +136,14 @@ func (set *Set) ShowsAll(principal string) bool {
 }
 
 // Decides returns a function that reports whether no hidden ACL can change the answer to a principal's
-// request. Unless all of its ACLs are visible, that takes a grant to the principal itself, because only
-// the Deny ACLs on those are known.
+// request. Unless all ACLs of the principal or of the resources are visible, that takes a grant to the
+// principal itself, because only the Deny ACLs on those are known.
 func (set *Set) Decides(request access.Request) func(principal string) bool {
 	if set.Hidden == nil {
 		return set.ShowsAll
+	}
+	if set.showsAllOn != nil && !set.Config.AllowIfNone && !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return !set.showsAllOn(need.Pattern) }) {
+		return func(string) bool { return true }
 	}
 	own := set.Partitions.Index(slices.DeleteFunc(slices.Clone(set.Bindings), func(b access.Binding) bool {
 		return !set.showsDenies || !b.Deny && b.Principal == access.Everybody

@@ -39,9 +39,11 @@ type Set struct {
 	// Uncertain holds the ACLs that may or may not be in force. They are not in Bindings.
 	Uncertain []aclsource.Uncertain
 	// Hidden is set if the user may not see all ACLs. isComplete, if set, reports whether those of a principal
-	// are visible even so, and showsDenies is true if the Deny ACLs that restrict the visible ones are.
+	// are visible even so, and showsAllOn whether those on some names are. showsDenies is true if the Deny ACLs
+	// that restrict the visible ones are.
 	Hidden      error
 	isComplete  func(principal string) bool
+	showsAllOn  func(access.Pattern) bool
 	showsDenies bool
 	// WithoutTokens is set if Bindings has the principals of tokens only because the brokers have such a
 	// listener. It returns Bindings as they would be without it, and the mesh identities that Roles name.

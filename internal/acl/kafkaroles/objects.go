@@ -80,6 +80,8 @@ type Subject struct {
 type Objects struct {
 	Roles    []*Role
 	Bindings []*Binding
+	// Declined holds the IDs of the requests that each namespace has declined. Only the controller reads them.
+	Declined map[string]map[string]bool
 }
 
 // Aggregates reports whether a ClusterRole's Kafka rules only exist to let namespace administrators

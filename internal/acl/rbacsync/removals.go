@@ -2,6 +2,7 @@ package rbacsync
 
 import (
 	"maps"
+	"strings"
 	"time"
 
 	"github.com/sluice-dev/sluice/access"
@@ -17,8 +18,8 @@ type removals map[access.Binding]removal
 
 type removal struct {
 	due time.Time
-	// together is the number of ACLs that were revoked at the same time. Small revocations go first, so
-	// that deleting one binding does not wait for thousands of ACLs.
+	// together is the number of ACLs that its namespace revoked at the same time. Small revocations go first,
+	// so that deleting one binding does not wait for thousands of ACLs.
 	together int
 }
 
@@ -28,16 +29,19 @@ func (r removals) forget(s *state) {
 }
 
 // schedule sets the time for the owner's ACLs that have ceased to be declared. It never moves one.
-func (r removals) schedule(s *state, owner string, due time.Time) {
+func (r removals) schedule(s *state, l *ledger, due time.Time) {
 	maps.DeleteFunc(r, func(b access.Binding, _ removal) bool { return !s.exists[b] })
-	var revoked []access.Binding
-	for _, b := range s.current {
-		if _, scheduled := r[b]; !scheduled && s.exists[b.Receipt(owner)] && !s.declares(b) {
-			revoked = append(revoked, b)
+	revoked := map[string][]access.Binding{}
+	for b := range l.owned {
+		if _, scheduled := r[b]; !scheduled && !s.declares(b) {
+			namespaces := strings.Join(namespacesOf(l.origins[b]), " ")
+			revoked[namespaces] = append(revoked[namespaces], b)
 		}
 	}
-	for _, b := range revoked {
-		r[b] = removal{due, len(revoked)}
+	for _, acls := range revoked {
+		for _, b := range acls {
+			r[b] = removal{due, len(acls)}
+		}
 	}
 }
 

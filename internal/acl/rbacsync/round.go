@@ -71,10 +71,9 @@ type reconciler struct {
 	status rbacstatus.Cluster
 	// reported holds the last Events for each object, by UID. logged holds the last of the log
 	// messages that would otherwise repeat in every round.
-	reported map[string]reported
-	logged   struct{ owners, shadow string }
-	// announced holds the time of the last Event for each open request.
-	announced map[string]time.Time
+	reported  map[string]reported
+	logged    struct{ owners, shadow string }
+	announced map[parties]announcements
 }
 
 // state is what a round has found.
@@ -83,6 +82,7 @@ type state struct {
 	objects  *kafkaroles.Objects
 	target   kafkaroles.Target
 	bindings []*kafkaroles.Binding
+	requests []request
 	// alsoFor lists the other Kafka clusters that an object is for.
 	alsoFor map[*kafkaroles.Object][]string
 	// principal, meshIdentity and tokens are as in teamstatus.Cluster.
@@ -174,6 +174,7 @@ func (r *reconciler) reconcile(ctx context.Context) (*state, error) {
 		r.unchanged.Store(false)
 		return nil, errors.Join(unavailable, err)
 	}
+	r.teams.Expect(ctx, r.cluster.Name, s.grantingBindings())
 	r.syncPolicies(ctx, s.objects, s.target)
 	s.current, s.exists = current, setOf(current)
 	r.ledger.declare(s)
@@ -231,6 +232,7 @@ func (r *reconciler) declared(ctx context.Context) (*state, error) {
 	s.declared = setOf(s.ACLs())
 	s.compareWith(objects, r.cluster.Name, &r.options.Config, trustDomain)
 	s.objects, s.target = objects, target
+	s.requests = openRequests(s, r.cluster.Name)
 	return s, nil
 }
 
@@ -290,7 +292,7 @@ func (r *reconciler) planOptions(s *state) aclsync.Options {
 	}
 	if !r.options.Shadow {
 		// Both times are that of the list, so a removal needs a list that started after the whole delay.
-		r.removals.schedule(s, r.owner, r.listed.Add(r.options.removalDelay))
+		r.removals.schedule(s, &r.ledger, r.listed.Add(r.options.removalDelay))
 		options.Due, options.MaxRemovals = r.removals.dueAt(r.listed), maxRemovals
 	}
 	return options

@@ -177,7 +177,7 @@ func forTriggers(object any) (any, error) {
 	switch typed := object.(type) {
 	case *rbacv1.Role:
 		reduced := &rbacv1.Role{ObjectMeta: name(&typed.ObjectMeta)}
-		if roleOf(kafkaroles.RoleKind.Name, &typed.ObjectMeta, typed.Rules).Relevant() {
+		if roleOf(kafkaroles.RoleKind.Name, &typed.ObjectMeta, typed.Rules).Relevant() || typed.Annotations[kafkaroles.DeclineAnnotation] != "" {
 			reduced.Rules = []rbacv1.PolicyRule{{APIGroups: []string{access.RoleGroup}}}
 		}
 		return reduced, nil

@@ -40,7 +40,9 @@ func listRoles(ctx context.Context, reader client.Reader, limit int64, known map
 	}
 	version, err := eachPage(ctx, reader, limit, "", func(page *rbacv1.RoleList) {
 		for i := range page.Items {
-			add(roleOf(kafkaroles.RoleKind.Name, &page.Items[i].ObjectMeta, page.Items[i].Rules))
+			role := &page.Items[i]
+			add(roleOf(kafkaroles.RoleKind.Name, &role.ObjectMeta, role.Rules))
+			objects.AddDeclined(role.Namespace, role.Annotations[kafkaroles.DeclineAnnotation])
 		}
 	})
 	if err != nil {

@@ -1,32 +1,28 @@
 package rbacsync
 
 import (
-	"fmt"
+	"context"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 )
 
 // This file divides the result of a round among the namespaces.
 
-// Limits on what one team can make the controller write to other namespaces.
-const (
-	// maxGrantees is the number of namespaces that get a status only because a team names them.
-	maxGrantees = 100
-	// maxRequested is the number of ACLs that an owner is asked for. The rest follow on approval.
-	maxRequested = 100
-)
+// maxGrantees is the number of namespaces that get a status only because a team names them.
+const maxGrantees = 100
 
 // statusWriter is the part of teamstatus.Writer that a round uses.
 type statusWriter interface {
+	Expect(ctx context.Context, cluster string, bindings map[string][]string)
 	Record(cluster string, byNamespace map[string]*teamstatus.Cluster)
 	Namespaces() []string
 }
@@ -44,24 +40,40 @@ func (t *teams) of(namespace string) *teamstatus.Cluster {
 	return t.entries[namespace]
 }
 
+// grantingBindings returns the names of the bindings that grant or delegate something, by namespace.
+func (s *state) grantingBindings() map[string][]string {
+	all := map[string][]string{}
+	for _, outcome := range s.Outcomes {
+		if outcome.Role != nil && len(outcome.ACLs)+len(outcome.REST)+len(outcome.Delegated) > 0 {
+			all[outcome.Object.Namespace] = append(all[outcome.Object.Namespace], outcome.Object.Name)
+		}
+	}
+	return all
+}
+
 // publishTeams records each namespace's status. It must follow report. e is nil after a failed round.
 func (r *reconciler) publishTeams(s *state, e *effects) {
 	t := &teams{map[string]*teamstatus.Cluster{}, teamstatus.Cluster{
 		Name: r.cluster.Name, Namespace: r.cluster.Namespace, Checked: r.listed.UTC().Truncate(time.Second),
 		Principal: s.principal, Addresses: r.bootstrap, MeshIdentity: s.meshIdentity && s.unnamed == nil,
-		Identity: r.cluster.Identity, Tokens: s.tokens,
+		Identity: r.cluster.Identity, Tokens: s.tokens, Confirmed: new(e != nil),
 	}}
 	for _, namespace := range r.teams.Namespaces() {
 		t.of(namespace)
 	}
 	t.addNamespaces(s.bindings, r.options.Clusters)
-	requested := map[[2]string]int{}
 	for _, outcome := range s.Outcomes {
 		if outcome.Role != nil {
 			own, binding := t.of(outcome.Object.Namespace), bindingStatus(outcome, r.reported[outcome.Object.UID].effects)
 			binding.AlsoFor = s.alsoFor[outcome.Object]
 			own.Bindings = append(own.Bindings, binding)
-			t.addRequests(outcome, requested)
+		}
+	}
+	for _, one := range s.requests {
+		if owner := t.of(one.owner); one.shown {
+			owner.Requests = append(owner.Requests, one.Request)
+		} else {
+			owner.MoreRequests++
 		}
 	}
 	for namespace, delegations := range s.Delegations {
@@ -69,11 +81,32 @@ func (r *reconciler) publishTeams(s *state, e *effects) {
 			t.of(namespace).Delegated = append(t.of(namespace).Delegated, one.String())
 		}
 	}
+	r.countRevoking(s, t)
+	maps.DeleteFunc(t.entries, func(namespace string, _ *teamstatus.Cluster) bool {
+		return len(validation.IsDNS1123Label(namespace)) > 0
+	})
+	if e != nil {
+		t.addACLs(e.actual(), r.ledger.origins)
+		t.addAccess(s, e.actual(), r.ledger.origins)
+	}
+	r.announce(s.requests)
+	t.of(teamstatus.Others)
+	r.teams.Record(r.cluster.Name, t.entries)
+}
+
+// countRevoking counts the permissions that are in force and no longer declared, for those who wait for their removal.
+func (r *reconciler) countRevoking(s *state, t *teams) {
+	unattributed := 0
 	for b := range r.ledger.owned {
-		if !s.declares(b) && !r.options.Shadow {
-			for _, namespace := range r.grantors(s, b) {
-				t.of(namespace).Revoking++
-			}
+		if s.declares(b) {
+			continue
+		}
+		namespaces := r.revokers(s, b)
+		if len(namespaces) == 0 {
+			unattributed++
+		}
+		for _, namespace := range namespaces {
+			t.of(namespace).Revoking++
 		}
 	}
 	for _, origins := range r.policies.revoking {
@@ -81,15 +114,17 @@ func (r *reconciler) publishTeams(s *state, e *effects) {
 			t.of(namespace).Revoking++
 		}
 	}
-	maps.DeleteFunc(t.entries, func(namespace string, _ *teamstatus.Cluster) bool {
-		return len(validation.IsDNS1123Label(namespace)) > 0
-	})
-	if e != nil {
-		t.addACLs(e.actual(), r.ledger.origins)
+	t.common.Revoking = unattributed
+	// A policy that cannot be read or written may still allow anything.
+	failed := slices.ContainsFunc(r.policies, func(p *restPolicy) bool { return p.err != nil && !apierrors.IsNotFound(p.err) })
+	for namespace, entry := range t.entries {
+		if entry.Revoking += unattributed; failed && (namespace == r.cluster.Namespace || slices.ContainsFunc(s.Delegations[namespace], isForREST)) {
+			entry.Confirmed = new(false)
+		}
 	}
-	r.announce(t)
-	r.teams.Record(r.cluster.Name, t.entries)
 }
+
+func isForREST(d kafkaroles.Delegation) bool { return slices.Contains(restapi.Resources, d.Resource) }
 
 // addNamespaces adds those that have or get Kafka access on any cluster.
 func (t *teams) addNamespaces(bindings []*kafkaroles.Binding, clusters []Cluster) {
@@ -106,16 +141,20 @@ func (t *teams) addNamespaces(bindings []*kafkaroles.Binding, clusters []Cluster
 	}
 }
 
-// grantors returns the namespaces that granted an ACL, or that may have if it was before this leader's time.
-func (r *reconciler) grantors(s *state, b access.Binding) []string {
+// revokers returns the namespaces that may have revoked an ACL: by changing its binding, or the delegation
+// for it. It returns none if any namespace may have, under a delegation that ended before this leader's time.
+func (r *reconciler) revokers(s *state, b access.Binding) []string {
 	all := namespacesOf(r.ledger.origins[b])
-	if len(all) > 0 {
+	isDelegated := func(namespace string) bool { return s.Delegations.Allowed(namespace, b.Pattern)&b.Operation != 0 }
+	if len(all) == 0 {
+		if all = slices.DeleteFunc(slices.Collect(maps.Keys(s.Delegations)), func(namespace string) bool { return !isDelegated(namespace) }); len(all) == 0 && !b.Deny && kafkaroles.Delegable(b.Resource) {
+			return nil
+		}
+	} else if !slices.ContainsFunc(all, func(namespace string) bool { return !isDelegated(namespace) }) {
 		return all
 	}
-	for namespace := range s.Delegations {
-		if s.Delegations.Allowed(namespace, b.Pattern) != 0 {
-			all = append(all, namespace)
-		}
+	if slices.Contains(all, r.cluster.Namespace) {
+		return all
 	}
 	return append(all, r.cluster.Namespace)
 }
@@ -160,7 +199,7 @@ func bindingStatus(outcome *kafkaroles.Outcome, effects []notice) teamstatus.Bin
 		b.State = teamstatus.Pending
 	case applied && (b.Failed || requested):
 		b.State = teamstatus.PartlyApplied
-	case requested:
+	case requested && !slices.ContainsFunc(outcome.Problems, func(p *kafkaroles.Problem) bool { return p.Reason == reasonDeclined }):
 		b.State = teamstatus.Requested
 	case !applied && len(b.Reasons) > 0:
 		b.State, b.Failed = teamstatus.Refused, true
@@ -168,24 +207,6 @@ func bindingStatus(outcome *kafkaroles.Outcome, effects []notice) teamstatus.Bin
 		b.State = teamstatus.Applied
 	}
 	return b
-}
-
-// addRequests shows a binding's open requests to their owners. count holds the ACLs by requester and owner.
-func (t *teams) addRequests(outcome *kafkaroles.Outcome, count map[[2]string]int) {
-	byOwner := map[string]map[string][]teamstatus.ACL{}
-	for _, one := range outcome.Requests {
-		pair := [2]string{outcome.Object.Namespace, one.Owner}
-		if one.Approved || count[pair] == maxRequested {
-			continue
-		}
-		if count[pair]++; byOwner[one.Owner] == nil {
-			byOwner[one.Owner] = map[string][]teamstatus.ACL{}
-		}
-		byOwner[one.Owner][one.Account] = append(byOwner[one.Owner][one.Account], teamstatus.ACL(one.ACL))
-	}
-	for owner, accounts := range byOwner {
-		t.of(owner).Requests = append(t.of(owner).Requests, teamstatus.Request{Namespace: outcome.Object.Namespace, Binding: outcome.Object.Name, Accounts: accounts})
-	}
 }
 
 // addACLs sets the ACLs that each namespace may see.
@@ -236,23 +257,4 @@ func withDenies(allows, denies []access.Binding, isOwn func(principal string) bo
 		acls = append(acls, teamstatus.ACL(b))
 	}
 	return acls
-}
-
-// announce records an Event in the owner's namespace for each open request, and repeats it before it expires.
-func (r *reconciler) announce(t *teams) {
-	next := map[string]time.Time{}
-	for owner, entry := range t.entries {
-		for _, request := range entry.Requests {
-			id := request.ID(r.cluster.Name)
-			if next[owner+id] = r.announced[owner+id]; time.Since(next[owner+id]) < repeatWarnings {
-				continue
-			}
-			next[owner+id] = time.Now()
-			from := request.Namespace + "/" + request.Binding
-			// The note may be cut short, so it has no command that approves unseen.
-			r.events.recordOn(corev1.ObjectReference{APIVersion: "v1", Kind: "ConfigMap", Namespace: owner, Name: teamstatus.ConfigMap, FieldPath: from}, r.cluster.Name,
-				[]notice{{reasonRequested, fmt.Sprintf("run sluice acl status -n %s to review the request of RoleBinding %s: %s", owner, from, strings.Join(request.Describe(), "; "))}})
-		}
-	}
-	r.announced = next
 }

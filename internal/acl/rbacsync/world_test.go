@@ -78,6 +78,7 @@ func newWorld(t *testing.T, config string) *world {
 	return w
 }
 
+func (w *world) Expect(context.Context, string, map[string][]string)     {}
 func (w *world) Record(_ string, entries map[string]*teamstatus.Cluster) { w.teams = entries }
 func (w *world) Namespaces() []string                                    { return slices.Collect(maps.Keys(w.teams)) }
 

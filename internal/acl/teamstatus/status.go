@@ -63,11 +63,15 @@ type Cluster struct {
 	// Delegated describes the names that the namespace may grant.
 	Delegated []string  `json:"delegated,omitempty"`
 	Bindings  []Binding `json:"bindings,omitempty"`
-	// Requests wait for this namespace's approval.
-	Requests []Request `json:"requests,omitempty"`
+	// Requests wait for this namespace's approval. MoreRequests counts those that do not fit.
+	Requests     []Request `json:"requests,omitempty"`
+	MoreRequests int       `json:"moreRequests,omitempty"`
 	// Revoking counts the ACLs that the namespace no longer grants, and that Kafka still has.
 	Revoking int `json:"revoking,omitempty"`
-	// Truncated is true if bindings or requests were left out for lack of space.
+	// Confirmed is false if Kafka may have ACLs of the namespace that Bindings and Revoking do not account
+	// for. Release 0.3 does not write it.
+	Confirmed *bool `json:"confirmed,omitempty"`
+	// Truncated is true if bindings were left out for lack of space.
 	Truncated bool `json:"truncated,omitempty"`
 
 	// Principal is that of a service account, with {namespace} and {service-account} in it.
@@ -82,11 +86,39 @@ type Cluster struct {
 	// ACLs are those in Kafka that apply to the namespace's service accounts or come from its bindings,
 	// and the Deny ACLs that restrict them. It is nil if they could not be read, or do not fit.
 	ACLs []ACL `json:"acls"`
+	// Owned lists the names that the namespace owns, and Access the permissions on them. Both are empty if
+	// the ACLs could not be read.
+	Owned  []Names  `json:"owned,omitempty"`
+	Access []Grants `json:"access,omitempty"`
+}
+
+const advice = "ask a cluster administrator to run sluice verify"
+
+func (c *Cluster) isConfirmed() bool {
+	if c.Confirmed == nil {
+		return c.ACLs != nil
+	}
+	return *c.Confirmed
+}
+
+// mayGrant reports whether the bindings of a namespace can lead to ACLs.
+func (c *Cluster) mayGrant(namespace string) bool {
+	return c.Namespace == namespace || len(c.Delegated) > 0
+}
+
+// CheckComplete returns an error unless the entry accounts for all that a namespace has granted.
+func (c *Cluster) CheckComplete(namespace string, now time.Time) error {
+	if err := c.CheckCurrent(now); err != nil && (c.mayGrant(namespace) || c.Checked.IsZero()) {
+		return err
+	}
+	if !c.isConfirmed() {
+		return fmt.Errorf("the Roles controller has not read Kafka cluster %s or its REST policies since the last change; if that lasts, %s", c.Name, advice)
+	}
+	return nil
 }
 
 // CheckCurrent returns an error if the controller has stopped updating the entry.
 func (c *Cluster) CheckCurrent(now time.Time) error {
-	const advice = "ask a cluster administrator to run sluice verify"
 	switch {
 	case c.Checked.IsZero():
 		return fmt.Errorf("the Roles controller has no result for Kafka cluster %s; %s", c.Name, advice)

@@ -1,8 +1,8 @@
 package teamstatus
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
 	"log/slog"
 	"maps"
 	"slices"
@@ -27,10 +27,15 @@ const (
 	// maxSize leaves room below the API server's limit of 1 MiB.
 	maxSize  = 900 << 10
 	pageSize = 50
+	// expectTimeout is the longest that Expect delays a round.
+	expectTimeout = 2 * time.Second
 )
 
-// Writer keeps the ConfigMaps current. It is a manager.Runnable that only runs in the leader, and apart
-// from the rounds, so that it cannot delay a revocation.
+// Others is the key of the entry for all namespaces that have none of their own.
+const Others = ""
+
+// Writer keeps the ConfigMaps current. It is a manager.Runnable that only runs in the leader. Except
+// for Expect, it runs apart from the rounds, so that it cannot delay a revocation.
 type Writer struct {
 	client client.Writer
 	reader client.Reader
@@ -45,7 +50,11 @@ type Writer struct {
 	results map[string]map[string]*Cluster
 	// existing holds the namespaces that have the ConfigMap.
 	existing map[string]bool
+	// expected holds the namespaces of Expect by Kafka cluster, until the next Record.
+	expected map[string][]string
 
+	// writing is held for each request, and guards the fields below.
+	writing sync.Mutex
 	// stored holds what each namespace has, or was last sent. It is nil until they are listed.
 	stored map[string]*Status
 	owners []metav1.OwnerReference
@@ -54,13 +63,44 @@ type Writer struct {
 // NewWriter returns a Writer for the named controller. clusters has only names and namespaces, and
 // reader must not be cached.
 func NewWriter(c client.Writer, reader client.Reader, name string, clusters []Cluster, log *slog.Logger) *Writer {
-	return &Writer{client: c, reader: reader, log: log, name: name, clusters: clusters, changed: make(chan struct{}, 1), results: map[string]map[string]*Cluster{}}
+	return &Writer{
+		client: c, reader: reader, log: log, name: name, clusters: clusters, changed: make(chan struct{}, 1),
+		results: map[string]map[string]*Cluster{}, expected: map[string][]string{},
+	}
+}
+
+// Expect marks a namespace's status as unconfirmed if it lacks one of the bindings that are about to be
+// applied. Otherwise a binding that is deleted before it is reported would leave no sign of its ACLs.
+func (w *Writer) Expect(ctx context.Context, cluster string, bindings map[string][]string) {
+	ctx, cancel := context.WithTimeout(ctx, expectTimeout)
+	defer cancel()
+	w.writing.Lock()
+	defer w.writing.Unlock()
+	if w.stored == nil && w.list(ctx) != nil {
+		return // flush reports it
+	}
+	for namespace, names := range bindings {
+		if last := w.stored[namespace].Cluster(cluster); last != nil && ctx.Err() == nil && !last.Truncated && !last.hasAll(names) {
+			w.mutex.Lock()
+			w.expected[cluster] = append(w.expected[cluster], namespace)
+			w.mutex.Unlock()
+			w.update(ctx, namespace)
+		}
+	}
+}
+
+func (c *Cluster) hasAll(bindings []string) bool {
+	has := make(map[string]bool, len(c.Bindings))
+	for i := range c.Bindings {
+		has[c.Bindings[i].Name] = true
+	}
+	return !slices.ContainsFunc(bindings, func(name string) bool { return !has[name] })
 }
 
 // Record replaces the entries for a Kafka cluster, by namespace. It never blocks.
 func (w *Writer) Record(cluster string, entries map[string]*Cluster) {
 	w.mutex.Lock()
-	w.results[cluster] = entries
+	w.results[cluster], w.expected[cluster] = entries, nil
 	w.mutex.Unlock()
 	select {
 	case w.changed <- struct{}{}:
@@ -79,8 +119,8 @@ func (w *Writer) Namespaces() []string {
 // Start writes until the context is canceled.
 func (w *Writer) Start(ctx context.Context) error {
 	repair := time.Tick(repairInterval)
-	for {
-		if err := w.flush(ctx); err != nil && ctx.Err() == nil {
+	for reread := false; ; {
+		if err := w.flush(ctx, reread); err != nil && ctx.Err() == nil {
 			w.log.Warn("cannot publish the status for sluice acl status", "error", err)
 		}
 		select {
@@ -91,43 +131,58 @@ func (w *Writer) Start(ctx context.Context) error {
 		case <-ctx.Done():
 			return nil
 		case <-repair:
-			w.stored = nil
+			reread = true
 		case <-w.changed:
+			reread = false
 		}
 	}
 }
 
-func (w *Writer) flush(ctx context.Context) error {
-	if w.stored == nil {
+func (w *Writer) flush(ctx context.Context, reread bool) error {
+	namespaces, err := w.namespaces(ctx, reread)
+	for _, namespace := range namespaces {
+		w.writing.Lock()
+		w.update(ctx, namespace)
+		w.writing.Unlock()
+	}
+	return err
+}
+
+// namespaces returns those that have a status, or should have one.
+func (w *Writer) namespaces(ctx context.Context, reread bool) ([]string, error) {
+	w.writing.Lock()
+	defer w.writing.Unlock()
+	if reread || w.stored == nil {
 		if err := w.list(ctx); err != nil {
-			return err
+			return nil, err
 		}
 	}
+	all := slices.Collect(maps.Keys(w.stored))
 	w.mutex.Lock()
-	results := maps.Clone(w.results)
-	w.mutex.Unlock()
-	namespaces := slices.Collect(maps.Keys(w.stored))
-	for _, entries := range results {
-		namespaces = slices.AppendSeq(namespaces, maps.Keys(entries))
+	defer w.mutex.Unlock()
+	for _, entries := range w.results {
+		all = slices.AppendSeq(all, maps.Keys(entries))
 	}
-	slices.Sort(namespaces)
-	for _, namespace := range slices.Compact(namespaces) {
-		wanted := w.compose(namespace, results)
-		if !differs(w.stored[namespace], wanted) {
-			continue
-		}
-		w.stored[namespace] = wanted
-		switch err := w.write(ctx, namespace, wanted); {
-		case err == nil:
-			w.mutex.Lock()
-			w.existing[namespace] = true
-			w.mutex.Unlock()
-		// A binding may name a namespace that does not exist, or is being deleted.
-		case !apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) && ctx.Err() == nil:
-			w.log.Warn("cannot publish the status for sluice acl status", "namespace", namespace, "error", err)
-		}
+	slices.Sort(all)
+	return slices.DeleteFunc(slices.Compact(all), func(namespace string) bool { return namespace == Others }), nil
+}
+
+// update writes the status of a namespace if it has changed.
+func (w *Writer) update(ctx context.Context, namespace string) {
+	wanted := w.compose(namespace)
+	if !differs(w.stored[namespace], wanted) {
+		return
 	}
-	return nil
+	w.stored[namespace] = wanted
+	switch err := w.write(ctx, namespace, wanted); {
+	case err == nil:
+		w.mutex.Lock()
+		w.existing[namespace] = true
+		w.mutex.Unlock()
+	// A binding may name a namespace that does not exist, or is being deleted.
+	case !apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) && ctx.Err() == nil:
+		w.log.Warn("cannot publish the status for sluice acl status", "namespace", namespace, "error", err)
+	}
 }
 
 // list reads the ConfigMaps, and the ClusterRole that owns them, so that removing the controller leaves
@@ -160,41 +215,36 @@ func (w *Writer) list(ctx context.Context) error {
 
 // compose returns the status that a namespace should have. A Kafka cluster keeps its stored entry
 // until this leader's first round.
-func (w *Writer) compose(namespace string, results map[string]map[string]*Cluster) *Status {
+func (w *Writer) compose(namespace string) *Status {
 	status := &Status{Clusters: slices.Clone(w.clusters)}
+	w.mutex.Lock()
 	for i := range status.Clusters {
 		c := &status.Clusters[i]
-		if entries, ran := results[c.Name]; entries[namespace] != nil {
-			*c = *entries[namespace]
-		} else if last := w.stored[namespace].Cluster(c.Name); !ran && last != nil {
-			*c = *last
+		entries := w.results[c.Name]
+		if entry := cmp.Or(entries[namespace], entries[Others], w.stored[namespace].Cluster(c.Name)); entry != nil {
+			*c = *entry
+		}
+	}
+	expected := maps.Clone(w.expected)
+	w.mutex.Unlock()
+	anyRead := slices.ContainsFunc(status.Clusters, func(c Cluster) bool { return c.ACLs != nil })
+	for i := range status.Clusters {
+		c := &status.Clusters[i]
+		switch last := w.stored[namespace].Cluster(c.Name); {
+		case slices.Contains(expected[c.Name], namespace):
+			c.Confirmed = new(false)
+		// A Kafka cluster that is down does not hold up the namespaces that only use another.
+		case anyRead && !c.isConfirmed() && !c.Checked.IsZero() && !c.mayGrant(namespace) && last.hasNothingOf(namespace):
+			c.Confirmed = new(true)
 		}
 		c.shrink(maxSize / len(w.clusters))
 	}
 	return status
 }
 
-// shrink drops the ACLs, and then requests or bindings, until the entry fits in size bytes.
-func (c *Cluster) shrink(size int) {
-	for len(encode(c)) > size {
-		switch {
-		case c.ACLs != nil:
-			c.ACLs = nil
-		case len(encode(c.Requests)) > size/4:
-			c.Requests, c.Truncated = c.Requests[:len(c.Requests)/2], true
-		case len(encode(c.Delegated)) > size/4:
-			c.Delegated, c.Truncated = c.Delegated[:len(c.Delegated)/2], true
-		case len(c.Bindings) > 0:
-			c.Bindings, c.Truncated = c.Bindings[:len(c.Bindings)*3/4], true
-		default:
-			return
-		}
-	}
-}
-
-func encode(value any) string {
-	text, _ := json.Marshal(value) // all of its types have a JSON form
-	return string(text)
+// hasNothingOf reports whether an earlier entry, which may be nil, leaves no ACL of a namespace to revoke.
+func (c *Cluster) hasNothingOf(namespace string) bool {
+	return c == nil || c.Checked.IsZero() || c.isConfirmed() && !c.mayGrant(namespace) && c.Revoking == 0
 }
 
 // differs ignores a time that is only a little later, so that an idle round writes nothing.
