@@ -150,7 +150,7 @@ test-partition-acls: principal ## Test partition ACLs with random grants and req
 	$(servers_test) -v -run TestPartitionACLs . -args -partition-rounds 24 -seed $(or $(SEED),1)
 
 .PHONY: test-revocation
-test-revocation: test-assets ## Test the Roles controller with random Roles against Kafka 3.9, in both modes, and 4.3; SEED=N selects others
+test-revocation: test-assets ## Test the Roles controller with random Roles against Kafka 3.9, in both modes, and 4.3, and acl status --wait through outages; SEED=N selects others
 	$(servers_test) -v -run TestEveryRevocation . -args -revocation-steps 60 -seed $(or $(SEED),1)
 
 PROMETHEUS ?= $(prometheus)

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/go-logr/logr"
@@ -26,7 +27,7 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-var revocationSteps = flag.Int("revocation-steps", 8, "number of random changes that each team makes in TestEveryRevocationTakesEffect")
+var revocationSteps = flag.Int("revocation-steps", 8, "number of random changes that each team makes in the revocation tests")
 
 // teams are namespaces. Each is delegated the names that start with its own and a dot.
 var teams = []string{"red", "green", "blue"}
@@ -56,10 +57,11 @@ func TestEveryRevocationTakesEffect(t *testing.T) {
 type tenancy struct {
 	*guarded
 	*generator
-	t         *testing.T
-	api       client.Client
-	admin     *kafka.Client
-	delegated map[string]bool
+	t          *testing.T
+	api        client.Client
+	kubeconfig string
+	admin      *kafka.Client
+	delegated  map[string]bool
 	// teamOf maps each user that has had a binding to its team, and bound lists those that still do.
 	teamOf map[string]string
 	bound  []string
@@ -70,7 +72,9 @@ func revokeAtRandom(t *testing.T, g *guarded, rejects bool) {
 	t.Helper()
 	g.start(t, quickStart)
 	w := &tenancy{guarded: g, generator: &generator{Rand: rand.New(rand.NewPCG(*seed, 53))}, t: t, delegated: map[string]bool{}, teamOf: map[string]string{}}
-	w.start()
+	w.startAPI()
+	w.admin = w.prepareTopics(g)
+	stop := w.runController("100ms", g.address())
 	for _, team := range teams {
 		w.toggleDelegation(team)
 	}
@@ -103,11 +107,14 @@ func revokeAtRandom(t *testing.T, g *guarded, rejects bool) {
 			revoked++
 		}
 	}
+	if strings.Contains(stop(), "the ACLs differ") {
+		t.Error("a Role has made a round fail, so the alert on stale ACLs would fire")
+	}
 	t.Logf("%d Roles, %d revocations", len(w.teamOf), revoked)
 }
 
-// start runs the API server and the controller, and creates a topic for each team.
-func (w *tenancy) start() {
+// startAPI runs the API server, with a namespace for Kafka and for each team.
+func (w *tenancy) startAPI() {
 	t := w.t
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		t.Skip("it needs an API server; run make test-servers")
@@ -119,38 +126,54 @@ func (w *tenancy) start() {
 	t.Cleanup(func() { _ = environment.Stop() })
 	w.api, err = client.New(config, client.Options{})
 	w.check(err)
-	w.admin, err = kafka.Connect(kafka.Options{Bootstrap: []string{w.address()}, SASL: plain.Auth{User: "admin", Pass: "a"}.AsMechanism()})
-	w.check(err)
-	t.Cleanup(w.admin.Close)
-	producer := w.client(t, "admin")
-	defer producer.Close()
-	w.check(w.api.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "bus"}}))
-	for _, team := range teams {
-		w.check(w.api.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: team}}))
-		fill(t, producer, team+".orders")
+	w.kubeconfig = write(t, t.TempDir(), "kubeconfig", "%s", environment.KubeConfig)
+	for _, name := range append([]string{"bus"}, teams...) {
+		w.check(w.api.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}))
 	}
+}
 
-	directory := t.TempDir()
+// prepareTopics creates a topic for each team, and returns an administrator's client.
+func (w *tenancy) prepareTopics(g *guarded) *kafka.Client {
+	admin, err := kafka.Connect(kafka.Options{Bootstrap: []string{g.address()}, SASL: plain.Auth{User: "admin", Pass: "a"}.AsMechanism()})
+	w.check(err)
+	w.t.Cleanup(admin.Close)
+	producer := g.client(w.t, "admin")
+	defer producer.Close()
+	for _, team := range teams {
+		fill(w.t, producer, team+".orders")
+	}
+	return admin
+}
+
+// runController manages a Kafka cluster at each address. stop ends it, and returns the end of its log.
+func (w *tenancy) runController(removalDelay string, addresses ...string) (stop func() string) {
+	t, directory := w.t, w.t.TempDir()
 	log, err := os.Create(filepath.Join(directory, "log"))
 	w.check(err)
-	arguments := []string{
-		"rbac-sync", "--namespace=bus", "--metrics=", "--health=", "--log-format=text", "--kubeconfig", write(t, directory, "kubeconfig", "%s", environment.KubeConfig),
-		"--config", write(t, directory, "config.yaml", "{trustDomain: td, removalDelay: 100ms, clusters: [{namespace: bus, bootstrap: %q, commandConfig: %q}]}",
-			w.address(), write(t, directory, "admin.properties", "%s", login("admin"))),
+	var clusters []string
+	for i, address := range addresses {
+		clusters = append(clusters, fmt.Sprintf("{namespace: bus, name: k%d, bootstrap: %q, commandConfig: %q}", i, address, write(t, directory, "admin.properties", "%s", login("admin"))))
 	}
-	ctx, stop := context.WithCancel(t.Context())
+	arguments := []string{
+		"rbac-sync", "--namespace=bus", "--metrics=", "--health=", "--log-format=text", "--kubeconfig", w.kubeconfig,
+		"--config", write(t, directory, "config.yaml", "{trustDomain: td, removalDelay: %s, clusters: [%s]}", removalDelay, strings.Join(clusters, ",")),
+	}
+	ctx, cancel := context.WithCancel(t.Context())
 	stopped := make(chan int)
 	go func() { stopped <- cli.Run(ctx, arguments, strings.NewReader(""), log, log) }()
-	t.Cleanup(func() {
-		stop()
+	stop = sync.OnceValue(func() string {
+		cancel()
 		code := <-stopped
 		text, _ := os.ReadFile(log.Name())
-		// No Role may make a round fail, or the alert on stale ACLs would fire.
-		if t.Failed() || strings.Contains(string(text), "the ACLs differ") {
-			t.Errorf("the controller exited with %d, and logged:\n%s", code, text[max(0, len(text)-8<<10):])
-		}
 		_ = log.Close()
+		return fmt.Sprintf("%s\nexit code %d", text, code)
 	})
+	t.Cleanup(func() {
+		if text := stop(); t.Failed() {
+			t.Logf("the controller logged:\n%s", text[max(0, len(text)-8<<10):])
+		}
+	})
+	return stop
 }
 
 func (w *tenancy) check(err error) {
@@ -192,10 +215,15 @@ func (w *tenancy) create(namespace, name string, rules []rbacv1.PolicyRule, subj
 	w.check(w.api.Create(w.t.Context(), &rbacv1.RoleBinding{ObjectMeta: meta, RoleRef: rbacv1.RoleRef{Kind: "Role", Name: name}, Subjects: subjects}))
 }
 
+func (w *tenancy) newUser(team string) string {
+	user := fmt.Sprint("u", len(w.teamOf))
+	w.teamOf[user], w.bound = team, append(w.bound, user)
+	return user
+}
+
 // bind gives a new user the rules, and Write on the team's topic. It also tries to delegate to its team.
 func (w *tenancy) bind(team string, rules ...rbacv1.PolicyRule) (user string) {
-	user = fmt.Sprint("u", len(w.teamOf))
-	w.teamOf[user], w.bound = team, append(w.bound, user)
+	user = w.newUser(team)
 	w.create(team, user, append(rules, kafkaRule("topics", team+".orders", "write")),
 		rbacv1.Subject{Kind: "User", Name: "User:" + user}, rbacv1.Subject{Kind: "Group", Name: "system:serviceaccounts:" + team})
 	return user
@@ -211,8 +239,14 @@ func (w *tenancy) crowd(team string) {
 }
 
 func (w *tenancy) unbind(user string) {
-	meta := metav1.ObjectMeta{Namespace: w.teamOf[user], Name: user}
-	w.check(w.api.Delete(w.t.Context(), pick(w.generator, []client.Object{&rbacv1.RoleBinding{ObjectMeta: meta}, &rbacv1.Role{ObjectMeta: meta}})))
+	w.remove(pick(w.generator, []client.Object{&rbacv1.RoleBinding{}, &rbacv1.Role{}}), user)
+}
+
+// remove deletes a user's Role or binding.
+func (w *tenancy) remove(object client.Object, user string) {
+	object.SetNamespace(w.teamOf[user])
+	object.SetName(user)
+	w.check(w.api.Delete(w.t.Context(), object))
 	w.bound = slices.DeleteFunc(w.bound, func(other string) bool { return other == user })
 }
 
