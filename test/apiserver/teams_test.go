@@ -177,7 +177,7 @@ func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
 	owner.sees("can-i write topic shop.orders --as vault/backup --cluster events", 1, "no: ")
 	owner.sees("acl status", 0, "from namespace "+w.kafka+":\n    User:spiffe://td/ns/vault/sa/backup may Read all topics")
 	denial := filepath.Join(t.TempDir(), "log")
-	if err := os.WriteFile(denial, []byte("INFO Principal = "+invoices+" is Denied operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:shop.orders for request = Produce\n"), 0o600); err != nil {
+	if err := os.WriteFile(denial, []byte("INFO Principal = "+invoices+" is Denied operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:shop.orders for request = Produce with resourceRefCount = 1 based on rule DefaultDeny\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for config, want := range map[string]string{w.admin: `belongs to namespace "` + shop, requester.config: "If another team owns this name"} {

@@ -115,8 +115,8 @@ func (r *reconciler) countRevoking(s *state, t *teams) {
 		}
 	}
 	t.common.Revoking = unattributed
-	// A policy that cannot be read or written may still allow anything.
-	failed := slices.ContainsFunc(r.policies, func(p *restPolicy) bool { return p.err != nil && !apierrors.IsNotFound(p.err) })
+	// A policy that was not read or written may still allow anything.
+	failed := slices.ContainsFunc(r.policies, func(p *restPolicy) bool { return (p.err != nil || r.options.Shadow) && !apierrors.IsNotFound(p.err) })
 	for namespace, entry := range t.entries {
 		if entry.Revoking += unattributed; failed && (namespace == r.cluster.Namespace || slices.ContainsFunc(s.Delegations[namespace], isForREST)) {
 			entry.Confirmed = new(false)
