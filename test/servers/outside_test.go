@@ -13,6 +13,7 @@ import (
 	"io"
 	"math/big"
 	"net"
+	"net/url"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -25,11 +26,12 @@ import (
 	"github.com/sluice-dev/sluice/mutators"
 	defaults "github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/test/docs"
 	"github.com/sluice-dev/sluice/test/port"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// exposedManifest is a broker whose keystore and truststore are one file.
+// exposedManifest is a broker that lacks only the guide's variables for the listener.
 const exposedManifest = `
 apiVersion: apps/v1
 kind: StatefulSet
@@ -48,11 +50,6 @@ spec:
             - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "1@127.0.0.1:%[2]d"}
             - {name: KAFKA_LISTENERS, value: "PLAINTEXT://127.0.0.1:%[1]d,CONTROLLER://127.0.0.1:%[2]d"}
             - {name: KAFKA_LOG_DIRS, value: %[3]q}
-            - {name: KAFKA_LISTENER_NAME_OUTSIDE_SSL_KEYSTORE_TYPE, value: PEM}
-            - {name: KAFKA_LISTENER_NAME_OUTSIDE_SSL_KEYSTORE_LOCATION, value: %[4]q}
-            - {name: KAFKA_LISTENER_NAME_OUTSIDE_SSL_TRUSTSTORE_TYPE, value: PEM}
-            - {name: KAFKA_LISTENER_NAME_OUTSIDE_SSL_TRUSTSTORE_LOCATION, value: %[5]q}
-            - {name: KAFKA_LISTENER_NAME_OUTSIDE_SSL_CLIENT_AUTH, value: required}
 `
 
 // With the listener that sluice inject adds, a broker starts, requires a client certificate, and
@@ -63,7 +60,12 @@ func TestBrokerStartsWithTheExternalListener(t *testing.T) {
 			directory, free := t.TempDir(), port.Free(t, 3)
 			pair, certificate := selfSigned(t)
 			keys, trusted := write(t, directory, "pair.pem", "%s", pair), write(t, directory, "ca.pem", "%s", certificate)
-			manifest := fmt.Sprintf(exposedManifest, free[0], free[1], filepath.Join(directory, "data"), keys, trusted)
+			manifest := fmt.Sprintf(exposedManifest, free[0], free[1], filepath.Join(directory, "data"))
+			for line := range strings.Lines(docs.Started(t, "docs/external-access.md", "KAFKA_LISTENER_NAME_OUTSIDE")) {
+				if strings.Contains(line, "{name: KAFKA_") {
+					manifest += strings.NewReplacer("/certificates/tls-combined.pem", keys, "/certificates/ca.crt", trusted).Replace(line)
+				}
+			}
 			properties := exposed(t, manifest, "OUTSIDE://:9094", fmt.Sprintf("OUTSIDE://127.0.0.1:%d", free[2]))
 			file := write(t, directory, "server.properties", "%s", properties)
 			write(t, directory, "log4j.properties", "%s", logging)
@@ -156,7 +158,7 @@ func askBrokers(port int, config *tls.Config) (*kmsg.MetadataResponse, error) {
 }
 
 // selfSigned returns a key with a client and server certificate, and the certificate alone.
-func selfSigned(t *testing.T) (pair, certificate string) {
+func selfSigned(t *testing.T, ids ...*url.URL) (pair, certificate string) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -165,7 +167,7 @@ func selfSigned(t *testing.T) (pair, certificate string) {
 	template := &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "kafka"}, DNSNames: []string{"*.kafka.example.com"}, IsCA: true, BasicConstraintsValid: true,
 		KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
-		NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(24 * time.Hour),
+		NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(24 * time.Hour), URIs: ids,
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
