@@ -5,8 +5,8 @@ import "time"
 // Release is a version and the date on which it was tagged or built.
 type Release struct{ Version, Day string }
 
-// Behaviour is a version-dependent behavior that a rule or mutator relies on. They are all defined
-// in this file, so that there is one place to review for each new release.
+// Behaviour is a version-dependent behavior that a rule or mutator relies on. Review them for each
+// new release: those in this file, and those of token validators in internal/model/broker.
 type Behaviour struct {
 	// Spans lists the version ranges that have the behavior.
 	Spans  []Span

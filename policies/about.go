@@ -34,6 +34,7 @@ var identifying = map[facts.Subject][]string{
 	facts.StrimziCompanion:    {"companion_kind", "companion"},
 	"strimzi-internal-port":   {"internal_port"},
 	facts.StrimziListener:     {"listener"},
+	"oauth-listener":          {"listener"},
 	"token-listener":          {"listener"},
 	facts.StrimziSuperUser:    {"super_user"},
 }

@@ -20,6 +20,7 @@ import (
 // classes lists all fact classes. A rule can use the facts in the table of its subject's class.
 var classes = slices.Concat(pods.Classes, objects.Classes, []facts.Class{
 	rolefacts.Class, rolefacts.ClusterClass, rolefacts.DelegationClass, featurefacts.Class, koperatorfacts.Class, restfacts.Class, tokenfacts.Class,
+	tokenfacts.ValidatorClass,
 })
 
 // Classes returns all classes, processes first.

@@ -5,6 +5,6 @@
 //   - featurefacts describes whether the plugin's optional features take effect.
 //   - koperatorfacts describes the listeners of a KafkaCluster.
 //   - restfacts describes what protects the REST API of Kafka Connect or a schema registry.
-//   - tokenfacts describes the listeners that validate service account tokens.
+//   - tokenfacts describes the listeners that validate tokens over OAUTHBEARER.
 //   - readiness decides whether a broker lacks a readiness probe, and whether adding one is safe.
 package rules

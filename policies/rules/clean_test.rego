@@ -295,6 +295,13 @@ rest_api := {
 	"rest_reason": "",
 }
 
+oauth_listener := {
+	"subject": "oauth-listener",
+	"listener": "TOKENS",
+	"token_signature": "verified",
+	"conflicting_option": "",
+}
+
 token_listener := {
 	"subject": "token-listener",
 	"listener": "TOKENS",

@@ -58,6 +58,8 @@ type Listener struct {
 	Builder Value
 	// Tokens is nil unless it validates service account tokens.
 	Tokens *Tokens
+	// Validator is nil unless it is known to enable OAUTHBEARER.
+	Validator *Validator
 }
 
 // TerminatesTLS reports whether clients speak TLS to the broker. A listener with mesh identity has the
@@ -172,11 +174,14 @@ func (c *Config) Advertised() []workload.Listener {
 
 // ForListener returns a listener's own value of a property, or else the broker-wide one.
 func (c *Config) ForListener(listener, name string) Value {
-	own := c.Value(workload.ListenerProperty(listener, name))
+	return c.PropertiesOf(listener).value(name)
+}
+
+// overriding returns the value that counts of two, of which own has the longer prefix.
+func overriding(own, shared Value) Value {
 	if own.Set && !own.IsEmpty() {
 		return own
 	}
-	shared := c.Value(name)
 	shared.Unknown = shared.Unknown || own.Unknown
 	return shared
 }
@@ -226,7 +231,7 @@ func (c *Config) readListener(address workload.Listener, bound bool) Listener {
 		if mechanisms := c.ForListener(l.Name, MechanismsProperty); !mechanisms.Unknown {
 			l.Mechanisms = strings.ToUpper(strings.Join(mechanisms.List(), ","))
 		}
-		l.Tokens = ReadTokens(l.Mechanisms, func(name string) Value { return c.ForListener(l.Name, name) })
+		l.ReadOAuth(c.PropertiesOf(l.Name))
 	}
 	if l.Certain {
 		l.Auth = AuthOf(l.Protocol, l.Certificate)

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/kafka/jaas"
 	"github.com/sluice-dev/sluice/script"
 )
 
@@ -63,38 +62,16 @@ func ofKubernetes(address string) bool {
 	return err == nil && (apiServerHost.MatchString(at.Hostname()) || managedIssuer.MatchString(at.Hostname()) || strings.HasSuffix(at.Path, "/openid/v1/jwks"))
 }
 
-// ReadTokens returns nil unless a listener is known to validate the tokens of a Kubernetes cluster. property
-// returns the listener's value of a property.
+// kafkaTokens returns nil unless Kafka's handler is known to validate the tokens of a Kubernetes cluster.
 //
-// Sources: BrokerJwtValidator.java of apache/kafka, and JaasServerOauthValidatorCallbackHandler.java of
-// strimzi/strimzi-kafka-oauth.
-func ReadTokens(mechanisms string, property func(name string) Value) *Tokens {
-	if !slices.Contains(split(mechanisms, ","), "OAUTHBEARER") {
+// Source: BrokerJwtValidator.java of apache/kafka.
+func kafkaTokens(p ListenerProperties, v *Validator) *Tokens {
+	if !ofKubernetes(p.ofMechanism("sasl.oauthbearer.expected.issuer").Text) && !ofKubernetes(v.keys.Text) {
 		return nil
 	}
-	value := func(name string) Value {
-		if own := property("oauthbearer." + name); own.Set {
-			return own.Resolved()
-		}
-		return property(name).Resolved()
-	}
-	switch handler := value("sasl.server.callback.handler.class"); {
-	case strings.HasPrefix(handler.Text, "io.strimzi.kafka.oauth.server.JaasServerOauthValidator"):
-		config := value("sasl.jaas.config")
-		_, options := jaas.Parse(config.Written())
-		return StrimziTokens(options, config.Place)
-	case !strings.HasPrefix(handler.Text, "org.apache.kafka.") || !strings.HasSuffix(handler.Text, ".OAuthBearerValidatorCallbackHandler"),
-		!ofKubernetes(value("sasl.oauthbearer.expected.issuer").Text) && !ofKubernetes(value("sasl.oauthbearer.jwks.endpoint.url").Text):
-		return nil
-	default:
-		return kafkaTokens(value, handler.Place)
-	}
-}
-
-func kafkaTokens(value func(string) Value, handler script.Place) *Tokens {
-	claim, validator, audience := value("sasl.oauthbearer.sub.claim.name"), value("sasl.oauthbearer.jwt.validator.class"), value("sasl.oauthbearer.expected.audience")
-	stock := validator.IsEmpty() || strings.HasPrefix(validator.Text, "org.apache.kafka.")
-	t := &Tokens{Check: AudienceRejected, BySubject: stock && (claim.IsEmpty() || claim.Text == "sub"), At: handler}
+	claim, audience := p.ofMechanism("sasl.oauthbearer.sub.claim.name"), p.ofMechanism("sasl.oauthbearer.expected.audience")
+	stock := v.class.IsEmpty() || strings.HasPrefix(v.class.Text, "org.apache.kafka.")
+	t := &Tokens{Check: AudienceRejected, BySubject: stock && (claim.IsEmpty() || claim.Text == "sub"), At: v.At}
 	if audience.Set {
 		t.At = audience.Place
 	}
@@ -118,8 +95,8 @@ func (t *Tokens) accept(audiences []string) {
 // audienceClause matches the usual forms of a JsonPath filter on the audience.
 var audienceClause = regexp.MustCompile(`'([^']+)'\s+in\s+@\.aud\b|@\.aud\s*(?:==|contains)\s*'([^']+)'|@\.aud\s+anyof\s+\[\s*'([^']+)'\s*\]`)
 
-// StrimziTokens is ReadTokens for the JAAS options of Strimzi's handler.
-func StrimziTokens(options map[string]string, at script.Place) *Tokens {
+// strimziTokens is kafkaTokens for the JAAS options of Strimzi's handler.
+func strimziTokens(options map[string]string, at script.Place) *Tokens {
 	if !ofKubernetes(options["oauth.valid.issuer.uri"]) && !ofKubernetes(options["oauth.jwks.endpoint.uri"]) {
 		return nil
 	}

@@ -89,6 +89,8 @@ func (l Listener) read(config *broker.Config) broker.Listener {
 	if mechanisms := config.ForListener(name, broker.MechanismsProperty); found.UsesSASL() && !mechanisms.Unknown {
 		found.Mechanisms = strings.ToUpper(strings.Join(mechanisms.List(), ","))
 	}
+	found.ReadOAuth(config.PropertiesOf(name))
+	found.Tokens = nil // only the validator is checked: this resource gives Roles no further principals
 	found.Auth = broker.AuthOf(found.Protocol, found.Certificate)
 	return found
 }

@@ -46,16 +46,12 @@ func ReadListener(kafka, listener *document.Node) broker.Listener {
 	}
 	switch config := authentication.Get("listenerConfig"); authentication.Get("type").Text() {
 	case "oauth":
-		l.Builder.Text, l.Tokens = broker.StrimziOAuthBuilder, oauthTokens(authentication)
+		l.Builder.Text = broker.StrimziOAuthBuilder
+		l.ReadStrimziOAuth(jaasOptions(authentication), script.At(authentication.Get("type")))
 	case "custom":
 		class := cmp.Or(config.Get(broker.PrincipalBuilderProperty), kafka.At("spec", "kafka", "config", broker.PrincipalBuilderProperty))
 		l.Builder = broker.CustomBuilder(broker.Value{Text: class.Text()})
-		if l.UsesSASL() {
-			l.Tokens = broker.ReadTokens(l.Mechanisms, func(name string) broker.Value {
-				value := cmp.Or(config.Get(name), kafka.At("spec", "kafka", "config", name))
-				return broker.Value{Text: strings.TrimSpace(value.Text()), Set: value != nil, Place: script.At(value)}
-			})
-		}
+		l.ReadOAuth(broker.ListenerProperties{Own: valuesIn(config), Shared: valuesIn(kafka.At("spec", "kafka", "config"))})
 		switch {
 		case l.MeshIdentity:
 			l.Certificate = mesh.Yes
@@ -69,18 +65,26 @@ func ReadListener(kafka, listener *document.Node) broker.Listener {
 	return l
 }
 
+func valuesIn(config *document.Node) func(name string) broker.Value {
+	return func(name string) broker.Value {
+		value := config.Get(name)
+		return broker.Value{Text: strings.TrimSpace(value.Text()), Set: value != nil, Place: script.At(value)}
+	}
+}
+
 // oauthOptions maps the fields of the authentication type oauth, which Strimzi 1.0 removed, to JAAS options.
 var oauthOptions = map[string]string{
 	"validIssuerUri": "oauth.valid.issuer.uri", "jwksEndpointUri": "oauth.jwks.endpoint.uri", "userNameClaim": "oauth.username.claim", "userNamePrefix": "oauth.username.prefix",
 	"checkAudience": "oauth.check.audience", "clientId": "oauth.client.id", "customClaimCheck": "oauth.custom.claim.check",
+	"serverBearerTokenLocation": "oauth.server.bearer.token.location",
 }
 
-func oauthTokens(authentication *document.Node) *broker.Tokens {
+func jaasOptions(authentication *document.Node) map[string]string {
 	options := map[string]string{}
 	for _, field := range authentication.Entries() {
 		options[oauthOptions[field.Key]] = script.Scalar(field)
 	}
-	return broker.StrimziTokens(options, script.At(authentication.Get("type")))
+	return options
 }
 
 // Authenticates reports whether a listener of a Kafka resource authenticates every client. The type custom

@@ -1,4 +1,4 @@
-// Package tokenfacts computes the facts about the listeners that validate service account tokens.
+// Package tokenfacts computes the facts about the listeners that validate tokens over OAUTHBEARER.
 package tokenfacts
 
 import (
@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -50,14 +51,18 @@ type listener struct {
 
 func validatesTokens(l *broker.Listener) bool { return l.Tokens != nil }
 
-// OfWorkload returns the listeners of a workload's brokers.
+// OfWorkload returns the listeners of a workload's Kafka nodes.
 func OfWorkload(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) (all []facts.Instance) {
 	for _, p := range w.Processes {
-		if p.Role != catalogue.Broker {
+		if p.Role != catalogue.Broker && p.Role != catalogue.Controller {
 			continue
 		}
-		for _, l := range broker.Of(p).ListenersWhere(validatesTokens) {
-			one := &listener{Home: facts.Home{Object: surroundings.Object{Root: w.Root}, Name: w.Object}, Listener: l}
+		config, home := broker.Of(p), facts.Home{Object: surroundings.Object{Root: w.Root}, Name: w.Object}
+		if all = append(all, validators(home, config)...); p.Role != catalogue.Broker {
+			continue
+		}
+		for _, l := range config.ListenersWhere(validatesTokens) {
+			one := &listener{Home: home, Listener: l}
 			one.encryption, all = one.encryptedBy(ctx, w.Pod, w.InMesh(ctx, state), state), append(all, one)
 		}
 	}
@@ -70,6 +75,7 @@ func OfResource(ctx context.Context, in facts.Home, state surroundings.Surroundi
 	if config == nil {
 		return nil
 	}
+	all = validators(in, config)
 	for _, l := range config.ListenersWhere(validatesTokens) {
 		one := &listener{Home: in, Listener: l, encryption: string(mesh.Unknown)}
 		m := operator.Describe(ctx, in.Object, in.Name.Namespace, state)
@@ -119,9 +125,11 @@ func (l *listener) Called() string {
 }
 func (l *listener) Within() facts.Home { return l.Home }
 
-func (l *listener) place() facts.Place {
-	if l.Tokens.At.Node == nil {
+func (l *listener) place() facts.Place { return l.placeOf(l.Tokens.At) }
+
+func (l *listener) placeOf(at script.Place) facts.Place {
+	if at.Node == nil {
 		return facts.At(l.Root)
 	}
-	return facts.PlaceOf(l.Tokens.At)
+	return facts.PlaceOf(at)
 }

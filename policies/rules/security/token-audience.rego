@@ -24,7 +24,8 @@ package sluice.security
 #   fix: |
 #     Give each client a projected token for an audience such as kafka, and then require it on the
 #     listener. For Kafka's handler, set sasl.oauthbearer.expected.audience=kafka. For Strimzi's,
-#     add oauth.check.audience="true" and oauth.client.id="kafka" to its JAAS config.
+#     add oauth.custom.claim.check="@.aud anyof ['kafka']" to its JAAS config, or join that to an
+#     existing check with &&.
 #   versions: Kafka 3.1 and later, and all versions of Strimzi's OAuth library.
 #   source: https://kubernetes.io/docs/concepts/security/service-accounts/#authenticating-credentials
 findings contains {
