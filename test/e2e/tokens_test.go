@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/sluice-dev/sluice/test/docs"
 )
 
 var provesTokens = flag.Bool("tokens", false, "enables TestTokens, which must run alone")
@@ -31,25 +33,24 @@ offsets.topic.replication.factor=1
 ssl.keystore.type=PEM
 ssl.keystore.location=/tls/pair.pem
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-super.users=User:ANONYMOUS;User:system:serviceaccount:kafka:kafka
+super.users=User:ANONYMOUS;User:system:serviceaccount:kafka:kafka-admin
 `
 
-// startTokenCluster follows the guide, and returns the flags with which --live reaches the listener.
-func startTokenCluster(t *testing.T) (live string) {
+// startTokenCluster follows the guide, and returns the directory with its files.
+func startTokenCluster(t *testing.T) (dir string) {
 	t.Helper()
-	dir := t.TempDir()
+	dir = t.TempDir()
 	authority, pair := selfSigned(t, "kafka.kafka")
 	manifest, err := os.ReadFile("manifests/tokens.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
-	trust := "ssl.truststore.type=PEM\nssl.truststore.certificates=" + strings.ReplaceAll(authority, "\n", " ") + "\n"
-	client := documentedIn(t, tokensGuide, "properties", "file:///token/kafka") + trust
+	client := docs.Started(t, "docs/tokens.md", "file:///token/kafka")
 	for name, content := range map[string]string{
-		"server.properties": tokenBrokerConfig + documentedIn(t, tokensGuide, "properties", "listener.name.tokens"), "pair.pem": pair,
+		"server.properties": tokenBrokerConfig + docs.Started(t, "docs/tokens.md", "listener.name.tokens"), "pair.pem": pair, "ca.crt": authority,
 		"kafka.properties": client, "vault.properties": strings.Replace(client, "/token/kafka", "/token/vault", 1),
-		"client.properties": "security.protocol=SSL\n" + trust, "admin.properties": "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\n" + trust,
-		"values.yaml": documentedIn(t, tokensGuide, "yaml", "tokenAudience"),
+		"client.properties": docs.Started(t, "docs/tokens.md", "/kafka/kafka/ca.crt"), "admin.properties": docs.Started(t, "docs/tokens.md", "location=ca.crt"),
+		"values.yaml": docs.Started(t, "docs/tokens.md", "tokenAudience"),
 		"pods.yaml":   string(manifest) + "---\n" + strings.ReplaceAll(string(manifest[strings.LastIndex(string(manifest), "apiVersion: v1\nkind: ServiceAccount"):]), "checkout", "reports"),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
@@ -69,14 +70,14 @@ kubectl label namespace sluice-system pod-security.kubernetes.io/enforce=restric
 kubectl create configmap kafka -n kafka --from-file server.properties
 kubectl create secret generic tls -n kafka --from-file pair.pem
 kubectl create configmap client -n shop --from-file kafka.properties --from-file vault.properties
-kubectl create secret generic kafka-tls -n sluice-system --from-file client.properties
-sluice install -f values.yaml --wait 2m --set image.repository=`+repository+` --set image.tag=`+tag+`
+`+documented(t, tokensGuide, "create serviceaccount")+documented(t, tokensGuide, "create configmap")+
+		strings.TrimSpace(documented(t, tokensGuide, "sluice install"))+` --wait 2m --set image.repository=`+repository+` --set image.tag=`+tag+`
 kubectl apply -f pods.yaml
 kubectl wait -n kafka pod/kafka --for condition=Ready --timeout 4m
 kubectl wait -n shop pod --all --for condition=Ready --timeout 4m
 `)
-	succeeds(t, "cd "+dir+"\n"+documented(t, tokensGuide, "allow-controller"), "acts as the super user User:system:serviceaccount:kafka:kafka")
-	return " --live --command-config " + filepath.Join(dir, "admin.properties")
+	succeeds(t, "cd "+dir+"\n"+documented(t, tokensGuide, "allow-controller"), "acts as the super user User:system:serviceaccount:kafka:kafka-admin")
+	return dir
 }
 
 func produceWithToken(pod, audience string) string {
@@ -87,26 +88,25 @@ func TestTokens(t *testing.T) {
 	if !*provesTokens {
 		t.Skip("run it with make e2e-tokens")
 	}
-	live := startTokenCluster(t)
+	inDir := "cd " + startTokenCluster(t) + "\n"
 	if containers := succeeds(t, "kubectl get pods -A -o 'jsonpath={..containers[*].name} {..initContainers[*].name}'"); strings.Contains(containers, proxy) {
 		t.Fatalf("a pod has a sidecar: %s", containers)
 	}
 	const (
 		principal = "User:system:serviceaccount:shop:checkout"
-		grant     = "sluice acl grant write,create topic orders --as pod/checkout -n shop | kubectl "
-		applied   = "\nsluice acl status -n kafka --wait"
+		live      = " --live --command-config admin.properties"
 		canI      = "sluice can-i produce orders -n shop --as pod/"
 		token     = "kubectl exec -n shop checkout -- sha256sum /token/kafka"
 		restarted = "kubectl get pods -n sluice-system -l app.kubernetes.io/name=sluice-rbac-sync -o 'jsonpath={..uid} {..restartCount}'"
 	)
 	firstToken, controller, expired := succeeds(t, token), succeeds(t, restarted), time.Now().Add(11*time.Minute)
 	succeeds(t, "sluice principal pod/checkout -n shop", principal)
-	fails(t, canI+"checkout"+live, "no: "+principal)
-	succeeds(t, grant+"apply -f -"+applied)
-	succeeds(t, canI+"checkout"+live, "yes: "+principal)
+	fails(t, inDir+canI+"checkout"+live, "no: "+principal)
+	succeeds(t, inDir+documented(t, tokensGuide, "sluice acl grant"))
+	succeeds(t, inDir+canI+"checkout"+live, "yes: "+principal)
 	succeeds(t, canI+"checkout", "yes: "+principal)
 	fails(t, canI+"reports", "no: User:system:serviceaccount:shop:reports")
-	if acls := succeeds(t, "sluice acl convert"+live); strings.Contains(acls, "spiffe") {
+	if acls := succeeds(t, inDir+"sluice acl convert"+live); strings.Contains(acls, "spiffe") {
 		t.Errorf("the cluster has no mesh identity, but ACLs for one:\n%s", acls)
 	}
 	prints(t, "echo a | "+produceWithToken("reports", "kafka"), "AuthorizationException")
@@ -127,8 +127,8 @@ func TestTokens(t *testing.T) {
 		t.Error("the client's token was not replaced")
 	}
 
-	succeeds(t, grant+"delete -f -"+applied)
-	fails(t, canI+"checkout"+live, "no: "+principal)
+	succeeds(t, inDir+documented(t, tokensGuide, "kubectl delete"))
+	fails(t, inDir+canI+"checkout"+live, "no: "+principal)
 	prints(t, "echo a | "+produceWithToken("checkout", "kafka"), "AuthorizationException")
 	if log := succeeds(t, "kubectl logs -n sluice-system deploy/sluice-rbac-sync"); strings.Contains(log, "rejected the token") || succeeds(t, restarted) != controller {
 		t.Error("the controller did not survive the rotation of its token")

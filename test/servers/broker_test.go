@@ -35,12 +35,18 @@ func anonymously(t *testing.T, r Release, level string, users ...string) *guarde
 // start runs the node with further properties, which take precedence over all earlier ones.
 func (g *guarded) start(t *testing.T, properties string) {
 	t.Helper()
+	g.process = start(t, g.release, g.directory, "kafka.Kafka", g.add(t, properties))
+	answers(t, target.Kafka, g.clients)
+}
+
+// add appends properties to the node's config, and returns its path.
+func (g *guarded) add(t *testing.T, properties string) string {
+	t.Helper()
 	before, err := os.ReadFile(filepath.Join(g.directory, "server.properties"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	g.process = start(t, g.release, g.directory, "kafka.Kafka", write(t, g.directory, "server.properties", "%s%s", before, properties))
-	answers(t, target.Kafka, g.clients)
+	return write(t, g.directory, "server.properties", "%s%s", before, properties)
 }
 
 // prepare configures and formats a guarded node that is its own KRaft quorum.

@@ -77,7 +77,7 @@ func (c oldClient) command(ctx context.Context, t *testing.T, address string) *e
 	t.Helper()
 	if c.library == "python" {
 		command := exec.CommandContext(ctx, "python3", "testdata/old_producer.py", address, c.version)
-		command.Env = append(os.Environ(), "PYTHONPATH="+installPythonPackages(t))
+		command.Env = append(os.Environ(), "PYTHONPATH="+installPythonPackages(t, "(3, 12)", pythonPackages...))
 		return command
 	}
 	jars, err := Release{"kafka-clients", c.version, []string{"org.apache.kafka:kafka-clients:" + c.version}, nil}.jars(t.Context())
@@ -87,23 +87,24 @@ func (c oldClient) command(ctx context.Context, t *testing.T, address string) *e
 	return exec.CommandContext(ctx, "java", "-XX:TieredStopAtLevel=1", "-cp", jars+"/*", "testdata/OldProducer.java", address)
 }
 
-// installPythonPackages returns a directory with pythonPackages, which pip fetches once.
-func installPythonPackages(t *testing.T) string {
+// installPythonPackages returns a directory with packages, which pip fetches once. tooNew is the first
+// version of Python that they do not support, as a tuple.
+func installPythonPackages(t *testing.T, tooNew string, packages ...string) string {
 	t.Helper()
-	tag, err := exec.CommandContext(t.Context(), "python3", "-c", "import sys; assert sys.version_info < (3, 12); print(sys.implementation.cache_tag)").Output()
+	tag, err := exec.CommandContext(t.Context(), "python3", "-c", "import sys; assert sys.version_info < "+tooNew+"; print(sys.implementation.cache_tag)").Output()
 	if err != nil {
-		t.Fatalf("%s needs python3 on the PATH to be 3.11 or older: %v", pythonPackages[0], err)
+		t.Fatalf("%s needs python3 on the PATH to be older than %s: %v", packages[0], tooNew, err)
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		t.Fatal(err)
 	}
-	directory := filepath.Join(cache, "sluice", "python", strings.TrimSpace(string(tag)), strings.Join(pythonPackages, ","))
+	directory := filepath.Join(cache, "sluice", "python", strings.TrimSpace(string(tag)), strings.Join(packages, ","))
 	if _, err := os.Stat(directory); err == nil {
 		return directory
 	}
 	// Renaming comes last, so that a partial install is not treated as complete.
-	arguments := append([]string{"-m", "pip", "install", "--quiet", "--no-deps", "--upgrade", "--target", directory + ".part"}, pythonPackages...)
+	arguments := append([]string{"-m", "pip", "install", "--quiet", "--no-deps", "--upgrade", "--target", directory + ".part"}, packages...)
 	if out, err := exec.CommandContext(t.Context(), "python3", arguments...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

@@ -60,3 +60,4 @@ spec:
         sources:
           - serviceAccountToken: {path: kafka, audience: kafka, expirationSeconds: 600}
           - serviceAccountToken: {path: vault, audience: vault}
+          - configMap: {name: kafka-ca}
