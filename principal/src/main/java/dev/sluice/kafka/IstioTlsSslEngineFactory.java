@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class IstioTlsSslEngineFactory implements SslEngineFactory {
     private static final Logger log = LoggerFactory.getLogger(IstioTlsSslEngineFactory.class);
     private static final long LOOK_AFTER = TimeUnit.SECONDS.toNanos(1);
+    private static final String DISABLED_EXTENSIONS = "jdk.tls.server.disableExtensions";
 
     private IdentityConfig config;
     private Rewriting rewriting;
@@ -57,6 +59,17 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
         rewriting = new Rewriting(properties);
         AuditLog.checkAuthorizer(properties);
         Connections.INSTANCE.publish();
+        if (properties.containsKey("listeners")) { // a tool that uses this class is only a client
+            warnOfServerNames(System.getProperty(DISABLED_EXTENSIONS, ""));
+        }
+    }
+
+    /** The JDK rejects the underscores in a sidecar's SNI. It reads this property once, for the whole JVM. */
+    static void warnOfServerNames(String disabledExtensions) {
+        if (!Arrays.asList(disabledExtensions.split("[\\s,\"]+")).contains("server_name")) {
+            log.warn("Clients with a sidecar will fail with \"Illegal server name\", because the JDK rejects the SNI that Istio sends; add -D{}=server_name to KAFKA_OPTS",
+                DISABLED_EXTENSIONS);
+        }
     }
 
     private void load(TlsFiles read) throws IOException, GeneralSecurityException {

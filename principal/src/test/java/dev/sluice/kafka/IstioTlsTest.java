@@ -116,6 +116,17 @@ class IstioTlsTest {
         }
     }
 
+    /** test/servers sends that SNI to a broker, with and without the option. */
+    @Test
+    void warnsUnlessTheJvmIgnoresServerNames() {
+        try (CapturedLog log = new CapturedLog()) {
+            IstioTlsSslEngineFactory.warnOfServerNames("status_request, server_name");
+            assertEquals(0, log.linesWith("Illegal server name"));
+            IstioTlsSslEngineFactory.warnOfServerNames("status_request");
+            assertEquals(1, log.linesWith("-Djdk.tls.server.disableExtensions=server_name"));
+        }
+    }
+
     @Test
     void rejectsPlaintext() throws IOException {
         try (KafkaLoop server = server(broker); KafkaLoop.Raw client = server.accept()) {
