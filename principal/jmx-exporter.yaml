@@ -89,6 +89,10 @@ rules:
     help: Partitions per second created or deleted by a client.
 
   # These show whether the counters cover a whole cluster; see docs/usage.md.
+  - pattern: dev.sluice.kafka<type=request-series><>Count
+    name: sluice_client_request_series
+    type: GAUGE
+    help: Series of sluice_client_requests_total for topics and for other. Only a counting authorizer has it.
   - pattern: 'kafka.server<type=(Kafka|Controller)Server, name=ClusterId><>Value: ([\w-]+)'
     name: kafka_server_cluster_id
     type: GAUGE

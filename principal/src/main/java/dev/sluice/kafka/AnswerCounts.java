@@ -21,7 +21,7 @@ final class AnswerCounts {
     /** The logger in which Kafka's authorizer records its own decisions. */
     private static final Logger AUDIT = LoggerFactory.getLogger("kafka.authorizer.logger");
 
-    private final Observer observer = new Observer();
+    private final Observer observer = Observer.ofAuthorizer();
     /** Null unless learning is on. */
     private volatile FirstUseLog firstUses;
 

@@ -27,6 +27,8 @@ final class ClientCounts {
     private volatile int series;
     private volatile boolean full;
     private boolean counting;
+    private volatile int requestSeries;
+    private boolean countingRequests;
 
     ClientCounts(MBeanServer server, int most) {
         this.server = server;
@@ -34,7 +36,20 @@ final class ClientCounts {
         setCounting(true);
     }
 
-    /** sluice acl diff takes this metric as proof that a node counts. Frozen counters must not pass for idle clients. */
+    /**
+     * Publishes the proof that an authorizer counts, which sluice acl diff needs to call a permission
+     * unused. Its value reveals the series that were lost on their way to Prometheus.
+     */
+    synchronized void setCountingRequests(boolean now) {
+        if (now && !countingRequests) {
+            Jmx.register(server, "type=request-series", () -> requestSeries);
+        } else if (!now && countingRequests) {
+            Jmx.unregister(server, "type=request-series");
+        }
+        countingRequests = now;
+    }
+
+    /** Frozen counters must not pass for idle clients, so this metric is removed when counting stops. */
     synchronized void setCounting(boolean now) {
         if (now && !counting) {
             Jmx.register(server, "type=left-out", leftOut::sum);
@@ -96,6 +111,9 @@ final class ClientCounts {
             Jmx.register(server, what + "," + client, count::sum);
             counts.computeIfAbsent(client.user(), user -> new ConcurrentHashMap<>()).put(what, count);
             series++;
+            if (CountedRequest.showsUsage(what)) {
+                requestSeries++;
+            }
         }
         return count;
     }

@@ -7,6 +7,9 @@ import org.apache.kafka.server.authorizer.AuthorizationResult;
 
 /** The key of a request counter: API, version, resource and authorization result. */
 final class CountedRequest {
+    private static final String OTHER_ALLOWED = "type=requests,answer=allowed,request=" + ClientCounts.OTHER;
+    private static final String OTHER_DENIED = "type=requests,answer=denied,request=" + ClientCounts.OTHER;
+
     private final ApiKeys request;
     private final short version;
     private final ResourceType type;
@@ -23,9 +26,19 @@ final class CountedRequest {
 
     /** Returns the key to use when no detailed counter is left. */
     static String other(AuthorizationResult answer) {
-        return answer == AuthorizationResult.ALLOWED
-            ? "type=requests,answer=allowed,request=" + ClientCounts.OTHER
-            : "type=requests,answer=denied,request=" + ClientCounts.OTHER;
+        return answer == AuthorizationResult.ALLOWED ? OTHER_ALLOWED : OTHER_DENIED;
+    }
+
+    /**
+     * Reports whether sluice acl diff reads the counter with this key: that of a topic, or of the
+     * overflow. The exporter has no series for an empty name, which no topic has.
+     */
+    static boolean showsUsage(Object key) {
+        if (key instanceof CountedRequest) {
+            CountedRequest counted = (CountedRequest) key;
+            return counted.type == ResourceType.TOPIC && !counted.name.isEmpty();
+        }
+        return key.equals(OTHER_ALLOWED) || key.equals(OTHER_DENIED);
     }
 
     @Override

@@ -15,11 +15,25 @@ final class Observer {
     /** Shared, because a combined node has two authorizers and one set of MBeans. */
     private static ClientCounts ofThisJvm;
 
+    private final boolean ofAuthorizer;
     private volatile Clients clients;
     private volatile ClientCounts counts;
 
     interface Counting {
         void count(Clients clients, ClientCounts counts);
+    }
+
+    Observer() {
+        this(false);
+    }
+
+    private Observer(boolean ofAuthorizer) {
+        this.ofAuthorizer = ofAuthorizer;
+    }
+
+    /** Returns the only kind of observer that proves that the node counts requests. */
+    static Observer ofAuthorizer() {
+        return new Observer(true);
     }
 
     void configure(Map<String, ?> properties) {
@@ -34,6 +48,9 @@ final class Observer {
         }
         clients = Clients.read(properties);
         counts = ofThisJvm(config.series());
+        if (ofAuthorizer) {
+            counts.setCountingRequests(true);
+        }
     }
 
     private static synchronized ClientCounts ofThisJvm(int series) {
@@ -54,6 +71,9 @@ final class Observer {
         } catch (Throwable e) { // includes Errors, such as a missing class
             counts = null;
             into.setCounting(false);
+            if (ofAuthorizer) {
+                into.setCountingRequests(false);
+            }
             log.error("Clients are not counted any more because counting failed; Kafka is otherwise unaffected", e);
         }
     }

@@ -49,6 +49,18 @@ class AnswerCountsTest {
     }
 
     @Test
+    void publishesTheNumberOfSeriesThatShowUsage() throws Exception {
+        answer(ApiKeys.METADATA.id, ResourceType.TOPIC, "", true, AuthorizationResult.DENIED);
+        answer(ApiKeys.HEARTBEAT.id, ResourceType.GROUP, "readers", true, AuthorizationResult.DENIED);
+        answer(ApiKeys.PRODUCE.id, ResourceType.TOPIC, "orders", true, AuthorizationResult.ALLOWED);
+        List<String> lines = List.of(Exporter.text().split("\n"));
+        long exported = lines.stream()
+            .filter(line -> line.startsWith("sluice_client_requests_total{") && (line.contains("resource=\"topic\"") || line.contains("request=\"other\"")))
+            .count();
+        assertEquals(exported, Exporter.value(lines.stream().filter(line -> line.startsWith("sluice_client_request_series ")).findFirst().get()));
+    }
+
+    @Test
     void countsOnlyDenialsForNonTopicResources() throws Exception {
         answer(ApiKeys.HEARTBEAT.id, ResourceType.GROUP, "readers", true, AuthorizationResult.ALLOWED);
         answer(ApiKeys.HEARTBEAT.id, ResourceType.GROUP, "theirs, \"mine\"\n", true, AuthorizationResult.DENIED);

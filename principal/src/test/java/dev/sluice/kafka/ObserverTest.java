@@ -29,6 +29,18 @@ class ObserverTest {
     }
 
     @Test
+    void onlyAnAuthorizerThatStillCountsProvesIt() throws Exception {
+        Observer authorizer = Observer.ofAuthorizer();
+        authorizer.configure(Map.of(), "4.3.1");
+        assertTrue(Exporter.text().contains("sluice_client_request_series"));
+        authorizer.observe((clients, counts) -> {
+            throw new NoClassDefFoundError("gone");
+        });
+        observer.configure(Map.of(), "4.3.1");
+        assertFalse(Exporter.text().contains("sluice_client_request_series"));
+    }
+
+    @Test
     void aFailureEndsTheCountingAndNothingElse() throws Exception {
         observer.configure(Map.of(), "4.3.1");
         assertTrue(Exporter.text().contains("sluice_client_left_out_total"));
