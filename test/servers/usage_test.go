@@ -22,7 +22,7 @@ import (
 	"github.com/sluice-dev/sluice/test/port"
 )
 
-var prometheusBinary = flag.String("prometheus", "", "`file` of the Prometheus server for TestUsage")
+var prometheusBinary = flag.String("prometheus", "", "`file` of the Prometheus or victoria-metrics server for TestUsage")
 
 var jmxExporter = Release{"jmx-exporter", "1.0.1", []string{"io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1"}, nil}
 
@@ -64,8 +64,12 @@ func startMonitor(t *testing.T) *monitor {
 	config := write(t, directory, "prometheus.yaml", `scrape_configs:
   - {job_name: kafka, scrape_interval: 5s, static_configs: [{targets: [%q], labels: {namespace: bus, pod: main-0}}]}
 `, proxy.Listener.Addr())
-	server := exec.CommandContext(t.Context(), *prometheusBinary, "--config.file", config, "--log.level", "error",
-		"--storage.tsdb.path", filepath.Join(directory, "data"), "--web.listen-address", port.Local(free[1]))
+	arguments := []string{"--config.file", config, "--log.level", "error", "--storage.tsdb.path", filepath.Join(directory, "data"), "--web.listen-address", port.Local(free[1])}
+	if strings.HasPrefix(filepath.Base(*prometheusBinary), "victoria-metrics") {
+		// By default, it would hide the last 30 seconds.
+		arguments = []string{"-promscrape.config", config, "-loggerLevel", "ERROR", "-storageDataPath", filepath.Join(directory, "data"), "-httpListenAddr", port.Local(free[1]), "-search.latencyOffset", "3s"}
+	}
+	server := exec.CommandContext(t.Context(), *prometheusBinary, arguments...)
 	server.Stderr = t.Output()
 	if err := server.Start(); err != nil {
 		t.Fatal(err)
@@ -139,7 +143,7 @@ func TestUsageAcrossABrokerRestart(t *testing.T) {
 
 func usageAcrossRestart(t *testing.T, r Release) {
 	m := startMonitor(t)
-	n := startMeshNode(t, r, "", []string{"shop/till"})
+	n := startMeshNode(t, r, "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\nreplica.selector.class=dev.sluice.kafka.CountingReplicaSelector\n", []string{"shop/till"})
 	admin := n.client(t, "admin")
 	defer admin.Close()
 	fill(t, admin, "idle", "earlier", "once", "again", "feed")
@@ -151,9 +155,17 @@ func usageAcrossRestart(t *testing.T, r Release) {
 			t.Fatal(err)
 		}
 	}
+	// Only another class of the plugin counts at first, so this use leaves no trace.
+	m.await(t, 3)
+	m.since = time.Now()
+	produce("idle")
+	m.await(t, 3)
+	n.process.Stop()
+	n.start(t, "authorizer.class.name=dev.sluice.kafka.CountingAuthorizer\n")
 	produce("earlier")
 	produce("again")
-	m.await(t, 5)
+	m.await(t, 8)
+	m.revoking(t, "write topics idle", 2, "main-0 showed no sign of a counting authorizer")
 	m.since = time.Now()
 	m.await(t, 2)
 
@@ -182,13 +194,17 @@ func usageAcrossRestart(t *testing.T, r Release) {
 		m.revoking(t, idle, 0, "unused")
 	}
 	m.revoking(t, "read groups till", 2, "only topics are counted", "--assume-idle")
-	m.revoking(t, "write topics idle", 2, "complete for --since", "--since", "7d")
+	m.revoking(t, "write topics idle", 2, "no client metrics of this cluster", "--since", "7d")
 
 	m.cut.Store(true)
-	m.await(t, 6)
+	m.await(t, 2)
+	produce("earlier")
+	m.await(t, 4)
+	m.revoking(t, "write topics idle", 2, "the metrics are incomplete")
 	m.cut.Store(false)
-	m.await(t, 5)
-	m.revoking(t, "write topics idle", 2, "main-0 was running but not scraped")
+	m.await(t, 3)
+	m.revoking(t, "write topics idle", 0, "unused")
+	m.revoking(t, "write topics earlier", 1, "in use")
 	m.revoking(t, "write topics once", 1, "in use")
 
 	m.since = time.Now()

@@ -53,7 +53,8 @@ type Traffic struct {
 	// AssumeIdle makes the uncounted permissions of a principal without any request unused.
 	AssumeIdle bool
 
-	requests               []Request
+	requests []Request
+	// byPrincipal has lowercase keys, because some servers do not keep the case of labels.
 	byPrincipal, byAccount map[string][]Request
 }
 
@@ -62,7 +63,8 @@ func (t *Traffic) Add(r Request) {
 	if t.byPrincipal == nil {
 		t.byPrincipal, t.byAccount = map[string][]Request{}, map[string][]Request{}
 	}
-	t.requests, t.byPrincipal[r.Principal] = append(t.requests, r), append(t.byPrincipal[r.Principal], r)
+	folded := strings.ToLower(r.Principal)
+	t.requests, t.byPrincipal[folded] = append(t.requests, r), append(t.byPrincipal[folded], r)
 	if r.Account != "" {
 		t.byAccount[r.Account] = append(t.byAccount[r.Account], r)
 	}
@@ -107,6 +109,9 @@ func (t *Traffic) Ask(q *Question) Answer {
 			continue // an account of the same name with its own ACLs is another client
 		}
 		if idle = false; !q.concerns(r) {
+			if q.concernsInOtherCase(r) && t.weigh(q, r).State != Unused {
+				doubt = cmp.Or(doubt, r.API+" on "+r.Topic+otherCase)
+			}
 			continue
 		}
 		switch found := t.weigh(q, r); found.State {
@@ -141,10 +146,10 @@ func (t *Traffic) candidates(principal string) []Request {
 	if principal == access.Everybody {
 		return t.requests
 	}
-	all := slices.Concat(t.byPrincipal[principal], t.byPrincipal[""])
+	all := slices.Concat(t.byPrincipal[strings.ToLower(principal)], t.byPrincipal[""])
 	if namespace, name, ok := Account(principal); ok {
 		for _, r := range t.byAccount[namespace+"/"+name] {
-			if r.Principal != principal {
+			if !strings.EqualFold(r.Principal, principal) {
 				all = append(all, r)
 			}
 		}
@@ -163,7 +168,7 @@ func Account(principal string) (namespace, name string, ok bool) {
 	return namespace, name, ok && isID
 }
 
-// isOtherName reports whether a candidate is from the same service account under another principal, as
+// isOtherName reports whether a candidate may be from the same client under another principal, as
 // when the manifests do not show the trust domain.
 func (q *Question) isOtherName(r Request) bool {
 	return q.Principal != access.Everybody && r.Principal != "" && r.Principal != q.Principal
@@ -185,6 +190,18 @@ func (q *Question) concerns(r Request) bool {
 		(q.Kept == nil || !q.Kept.Decide(access.Requester{Principal: r.Principal, Host: q.Host}, q.Operation, access.Topic, r.Topic).Allowed)
 }
 
+const otherCase = ", which differs only in case; check that Prometheus keeps the case of labels"
+
+// concernsInOtherCase reports whether a request is for one of the resources only if case is ignored.
+func (q *Question) concernsInOtherCase(r Request) bool {
+	topic, on := access.Pattern{Resource: access.Topic, Name: r.Topic}, q.On
+	if on.Covers(topic) || topic.Covers(on) {
+		return false
+	}
+	topic.Name, on.Name = strings.ToLower(topic.Name), strings.ToLower(on.Name)
+	return on.Covers(topic) || on.MeansPartition() && topic.Covers(on)
+}
+
 // weigh returns what one request for the resources proves.
 func (t *Traffic) weigh(q *Question, r Request) Answer {
 	seen := r.API
@@ -202,6 +219,8 @@ func (t *Traffic) weigh(q *Question, r Request) Answer {
 		return Answer{Unknown, seen + " may need it"}
 	case needs&q.Operation == 0:
 		return Answer{State: Unused}
+	case q.isOtherName(r) && strings.EqualFold(r.Principal, q.Principal):
+		return Answer{Unknown, seen + otherCase}
 	case q.isOtherName(r):
 		return Answer{Unknown, seen + ", which may be the same account; check the trust domain"}
 	case r.Undated:

@@ -3,12 +3,15 @@
 package counters
 
 import (
+	"bytes"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/base64"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"net/http"
 	"net/url"
@@ -108,7 +111,7 @@ func (c *Client) header(o *Options, user *url.Userinfo) (http.Header, error) {
 	return header, nil
 }
 
-// transport adds the credentials, keeps them from following a redirect, and bounds the response.
+// transport adds the credentials, keeps them from following a redirect, and bounds and checks the response.
 type transport struct {
 	next   http.RoundTripper
 	header http.Header
@@ -120,12 +123,27 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	}
 	request = request.Clone(request.Context())
 	maps.Copy(request.Header, t.header)
+	// For its cache, VictoriaMetrics would move the steps of a range, which can hide a short gap.
+	request.URL.RawQuery = strings.TrimPrefix(request.URL.RawQuery+"&nocache=1", "&")
 	response, err := t.next.RoundTrip(request)
-	if err == nil {
-		response.Body = http.MaxBytesReader(nil, response.Body, maxResponse)
+	if err != nil {
+		return nil, err
 	}
-	return response, err
+	defer func(body io.Closer) { _ = body.Close() }(response.Body)
+	body, err := io.ReadAll(http.MaxBytesReader(nil, response.Body, maxResponse))
+	if err != nil {
+		return nil, err
+	}
+	// A VictoriaMetrics cluster reports missing data in a field that Prometheus' client does not read.
+	var flags struct{ IsPartial bool }
+	if json.Unmarshal(body, &flags) == nil && flags.IsPartial {
+		return nil, errors.New("its answer may be partial: a storage node is unavailable; try again when it is back")
+	}
+	response.Body = io.NopCloser(bytes.NewReader(body))
+	return response, nil
 }
+
+var errWrongType = errors.New("its answer has the wrong type")
 
 // ask runs a query. Warnings are errors, because Thanos and remote reads report missing data that way.
 func ask[T model.Value](ctx context.Context, c *Client, query func(context.Context) (model.Value, v1.Warnings, error)) (T, error) {
@@ -138,7 +156,7 @@ func ask[T model.Value](ctx context.Context, c *Client, query func(context.Conte
 	case len(warnings) > 0:
 		err = errors.New("its answer may be partial: " + warnings[0])
 	case !ok:
-		err = errors.New("its answer has the wrong type")
+		err = errWrongType
 	default:
 		return result, nil
 	}

@@ -24,6 +24,8 @@ func TestCredentialsAreSentAndNeverPrinted(t *testing.T) {
 			fmt.Fprint(w, "<html>", secret)
 		case prefix == "/partial":
 			fmt.Fprintf(w, `{"status":"success","warnings":[%q],"data":{"resultType":"scalar","result":[1,"1"]}}`, secret)
+		case prefix == "/victoria", prefix == "/victoria-partial":
+			fmt.Fprintf(w, `{"status":"success","isPartial":%t,"data":{"resultType":"vector","result":[{"metric":{},"value":[31,"1"]}]}}`, prefix != "/victoria")
 		case r.FormValue("query") == "time()":
 			fmt.Fprint(w, `{"status":"success","data":{"resultType":"scalar","result":[1,"1"]}}`)
 		default:
@@ -46,6 +48,8 @@ func TestCredentialsAreSentAndNeverPrinted(t *testing.T) {
 		{Options{URL: server.URL + "/moved", CA: ca, Token: secret}, "redirects"},
 		{Options{URL: server.URL + "/page", CA: ca, Token: secret}, "not from Prometheus"},
 		{Options{URL: server.URL + "/partial", CA: ca, Token: secret}, "may be partial"},
+		{Options{URL: server.URL + "/victoria", CA: ca, Token: secret}, "<nil>"},
+		{Options{URL: server.URL + "/victoria-partial", CA: ca, Token: secret}, "may be partial"},
 		{Options{URL: server.URL, Headers: []string{secret}}, "NAME: VALUE"},
 		{Options{URL: server.URL, Selector: `a="b"} or up{c="d"`}, "expected label matchers"},
 	} {

@@ -14,7 +14,7 @@ import (
 
 // Cluster is what is known about the wanted Kafka cluster. Without a selector, it needs Namespace.
 type Cluster struct {
-	// Name is that of the StatefulSet or operator's resource, with which the pods' names start.
+	// Name is that of the StatefulSet or operator's resource, after which the pods are named.
 	Namespace, Name string
 	// Pods lists the running brokers.
 	Pods []string
@@ -29,17 +29,34 @@ func (c Cluster) has(target model.Metric, selected bool) bool {
 		return namespace == c.Namespace && slices.Contains(c.Pods, pod)
 	case selected:
 		return true
+	case namespace != c.Namespace || c.Name == "":
+		return namespace == c.Namespace
+	case target["strimzi_io_cluster"] != "":
+		return string(target["strimzi_io_cluster"]) == c.Name
 	default:
-		return namespace == c.Namespace && (c.Name == "" || strings.HasPrefix(pod+"-", c.Name+"-"))
+		rest, ok := strings.CutPrefix(pod, c.Name)
+		return ok && podSuffix.MatchString(rest)
 	}
 }
+
+// podSuffix matches what a StatefulSet, Koperator or a Deployment appends to a name, after the word that
+// charts and node pools use for a role. Any other word may be part of another cluster's name.
+var podSuffix = regexp.MustCompile(`^(-(kafka|brokers?|controllers?))?(-\d+(-[b-df-hj-np-tv-z2-9]{5})?|-[b-df-hj-np-tv-z2-9]{6,10}-[a-z0-9]{5})?$`)
 
 // nodeOf names the node behind a target. A pod keeps its name, but not its address.
 func nodeOf(target model.Metric) string { return string(cmp.Or(target["pod"], target["instance"])) }
 
+// matcherOf selects the series of a target's node.
+func matcherOf(target model.Metric) string {
+	if target["pod"] == "" {
+		return fmt.Sprintf(`pod="",instance=%q`, target["instance"])
+	}
+	return fmt.Sprintf("pod=%q", target["pod"])
+}
+
 // choose limits the queries to one Kafka cluster, or explains why it cannot.
 func (r *reading) choose(ctx context.Context, cluster Cluster) (gap string) {
-	targets := r.vector(ctx, `count by (namespace, pod, instance, kafka_cluster_id) (last_over_time($cluster[$since]))`)
+	targets := r.vector(ctx, `count by (namespace, pod, instance, kafka_cluster_id, strimzi_io_cluster) (last_over_time($cluster[$since]))`)
 	slices.SortFunc(targets, func(a, b *model.Sample) int { return cmp.Compare(nodeOf(b.Metric), nodeOf(a.Metric)) })
 	// Copies of a manifest share their cluster ID.
 	key := func(target model.Metric) model.LabelValue {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -18,7 +17,10 @@ import (
 // start time, and the number of brokers that the controller considers active. That number also reveals
 // the brokers that were never scraped.
 const (
-	countingBrokers = `max by ($target) (max_over_time($started[$step])) and on ($target) last_over_time($counting[$step]) and on ($target) last_over_time($broker[$step])`
+	startTimes      = `max by ($target) (max_over_time($started[$step]))`
+	scrapedBrokers  = startTimes + ` and on ($target) last_over_time($broker[$step])`
+	countingBrokers = scrapedBrokers + ` and on ($target) last_over_time($counting[$step])`
+	silentBrokers   = scrapedBrokers + ` unless on (namespace, pod, instance) last_over_time($counting[$step])` // in any job
 	activeBrokers   = `max_over_time($active[$step]) and on ($target) max_over_time($leader[$step]) > 0`
 
 	// fencing is how long a killed broker still counts as active: just over ZooKeeper's default session
@@ -33,7 +35,7 @@ const (
 // resolution returns a step in which every scraped broker has a sample, even if one scrape fails.
 func (r *reading) resolution(ctx context.Context) time.Duration {
 	var interval time.Duration
-	for _, series := range instant[model.Matrix](ctx, r, r.expand(`$started[15m]`)) {
+	for _, series := range instant[model.Matrix](ctx, r, r.expand(`$started[15m]`), r.to) {
 		var distances []time.Duration
 		for i := 1; series != nil && i < len(series.Values); i++ {
 			distances = append(distances, series.Values[i].Timestamp.Sub(series.Values[i-1].Timestamp))
@@ -57,12 +59,20 @@ type timeline struct {
 	// active has the controller's number of brokers, or -1.
 	active []int
 	nodes  map[string][]run
+	// faults has the steps whose counters cannot be trusted, however many brokers reported.
+	faults map[int]fault
 }
 
-// run is a sequence of steps in which one process was scraped.
+// A fault is a reason for a gap, and what to do if it persists.
+type fault struct{ text, remedy string }
+
+// run is a sequence of steps in which one process ran.
 type run struct {
+	target      model.Metric
 	started     time.Time
 	first, last int
+	// seen is the time at which the last step was evaluated.
+	seen time.Time
 }
 
 func (l *timeline) end(i int) time.Time { return l.start.Add(time.Duration(i) * l.step) }
@@ -70,40 +80,39 @@ func (l *timeline) end(i int) time.Time { return l.start.Add(time.Duration(i) * 
 // steps converts a duration, rounding up.
 func (l *timeline) steps(d time.Duration) int { return int((d + l.step - 1) / l.step) }
 
-// coverage explains the latest gap, and reports whether the controller ever did not count.
-func (r *reading) coverage(ctx context.Context) (gap string, controllerUncounted bool) {
-	l := &timeline{step: r.step, nodes: map[string][]run{}}
+// coverage returns the timeline of the period.
+func (r *reading) coverage(ctx context.Context) *timeline {
+	l := &timeline{step: r.step, faults: map[int]fault{}}
 	l.first = l.steps(maxRestart) + 1
 	l.active = slices.Repeat([]int{-1}, l.first+l.steps(r.since))
 	l.start = r.to.Add(-time.Duration(len(l.active)-1) * l.step)
-	r.each(ctx, l, "max("+activeBrokers+")", func(_ string, i int, value model.SampleValue) { l.active[i] = int(value) })
-	r.each(ctx, l, "max("+activeBrokers+" unless on ($target) last_over_time($counting[$step]))", func(_ string, i int, _ model.SampleValue) {
-		controllerUncounted = controllerUncounted || i >= l.first
-	})
-	r.each(ctx, l, countingBrokers, func(node string, i int, value model.SampleValue) {
-		l.nodes[node] = extend(l.nodes[node], run{timeOf(value), i, i})
-	})
-	for node, runs := range l.nodes { // several jobs may scrape one node
-		slices.SortFunc(runs, func(a, b run) int { return cmp.Or(a.started.Compare(b.started), cmp.Compare(a.first, b.first)) })
-		l.nodes[node] = nil
-		for _, one := range runs {
-			l.nodes[node] = extend(l.nodes[node], one)
-		}
-	}
-	return l.latestGap(), controllerUncounted
+	r.each(ctx, l, "max("+activeBrokers+")", func(_ model.Metric, i int, point model.SamplePair) { l.active[i] = int(point.Value) })
+	l.nodes = r.processes(ctx, l, countingBrokers)
+	r.checkBrokers(ctx, l)
+	r.checkOneController(ctx, l)
+	return l
 }
 
-// extend appends a run, or joins it with the last.
-func extend(runs []run, next run) []run {
-	if n := len(runs) - 1; n >= 0 && runs[n].started.Equal(next.started) && runs[n].first <= next.first && next.first <= runs[n].last+1 {
-		runs[n].last = max(runs[n].last, next.last)
-		return runs
-	}
-	return append(runs, next)
+// processes returns each node's runs in order, for a query of start times. A run spans any pause in its
+// scrapes, because a process keeps its counters.
+func (r *reading) processes(ctx context.Context, l *timeline, query string) map[string][]run {
+	nodes := map[string][]run{}
+	r.each(ctx, l, query, func(target model.Metric, i int, point model.SamplePair) {
+		node, started := nodeOf(target), timeOf(point.Value)
+		at, known := slices.BinarySearchFunc(nodes[node], started, func(one run, t time.Time) int { return one.started.Compare(t) })
+		if !known {
+			nodes[node] = slices.Insert(nodes[node], at, run{target: target, started: started, first: i, last: -1})
+		}
+		one := &nodes[node][at] // several jobs may scrape one node, so the steps come in any order
+		if one.first = min(one.first, i); i > one.last {
+			one.last, one.seen = i, point.Timestamp.Time()
+		}
+	})
+	return nodes
 }
 
 // each evaluates a query at every step.
-func (r *reading) each(ctx context.Context, l *timeline, query string, found func(node string, i int, value model.SampleValue)) {
+func (r *reading) each(ctx context.Context, l *timeline, query string, found func(target model.Metric, i int, point model.SamplePair)) {
 	for from := 0; from < len(l.active) && r.err == nil; from += maxPoints {
 		var matrix model.Matrix
 		matrix, r.err = ask[model.Matrix](ctx, r.Client, func(ctx context.Context) (model.Value, v1.Warnings, error) {
@@ -113,7 +122,7 @@ func (r *reading) each(ctx context.Context, l *timeline, query string, found fun
 			for _, point := range series.Values {
 				// Rounding up undoes a query frontend's alignment to the step.
 				if i := l.steps(point.Timestamp.Time().Sub(l.start)); i >= 0 && i < len(l.active) {
-					found(nodeOf(series.Metric), i, point.Value)
+					found(series.Metric, i, point)
 				}
 			}
 		}
@@ -135,40 +144,33 @@ func (l *timeline) expected() []int {
 	return all
 }
 
-// accounted returns the number of brokers that were scraped or restarting at each step, and the name of
-// one that certainly ran without being scraped.
-func (l *timeline) accounted(expected []int) (counts []int, unscraped map[int]string) {
-	counts, unscraped = make([]int, len(l.active)), map[int]string{}
-	for _, node := range slices.Sorted(maps.Keys(l.nodes)) {
-		runs, next := l.nodes[node], 0
+// accounted returns the number of brokers that were counting or restarting at each step.
+func (l *timeline) accounted(expected []int) []int {
+	counts := make([]int, len(l.active))
+	for _, runs := range l.nodes {
+		next := 0
 		for n, one := range runs {
 			// The first scrape has all requests since the start.
 			from := min(max(l.steps(one.started.Sub(l.start)), one.first-l.steps(maxRestart)), one.first)
 			to := one.last + 1 + l.steps(fencing)
-			if n+1 < len(runs) {
-				successor := runs[n+1]
-				for i := one.last + 1; successor.started.Equal(one.started) && i < successor.first; i++ {
-					unscraped[i] = node
-				}
-				for to+1 < successor.first && l.active[to+1] < 0 && expected[to+1] >= 0 {
-					to++ // a restart that no controller witnessed
-				}
+			for n+1 < len(runs) && to+1 < runs[n+1].first && l.active[to+1] < 0 && expected[to+1] >= 0 {
+				to++ // a restart that no controller witnessed
 			}
 			for next = max(next, from); next <= min(to, len(counts)-1); next++ {
 				counts[next]++
 			}
 		}
 	}
-	return counts, unscraped
+	return counts
 }
 
 func (l *timeline) latestGap() string {
 	expected := l.expected()
-	counts, unscraped := l.accounted(expected)
+	counts := l.accounted(expected)
 	problem := func(i int) string {
 		switch {
-		case unscraped[i] != "":
-			return "broker " + unscraped[i] + " was running but not scraped"
+		case l.faults[i].text != "":
+			return l.faults[i].text
 		case expected[i] < 0 && counts[i] == 0:
 			return "Prometheus has no client metrics of this cluster"
 		case expected[i] < 0:
@@ -191,14 +193,15 @@ func (l *timeline) latestGap() string {
 	for first > l.first && problem(first-1) != "" {
 		first--
 	}
-	advice := "scrape every broker and controller, with client metrics enabled"
+	middle := (first + last) / 2
+	advice := cmp.Or(l.faults[middle].remedy, "scrape every broker and controller, with client metrics enabled")
 	if last < now {
 		advice = "try again later, with a --since that starts after that"
 	}
 	if complete := l.end(now).Sub(l.end(last + 1)); complete >= minSince {
 		advice = "the metrics are complete for --since " + roundedDown(complete)
 	}
-	return fmt.Sprintf("%s %s; %s", problem((first+last)/2), aclusage.Period(l.end(first-1), l.end(last)), advice)
+	return fmt.Sprintf("%s %s; %s", problem(middle), aclusage.Period(l.end(first-1), l.end(last)), advice)
 }
 
 func roundedDown(d time.Duration) string {
