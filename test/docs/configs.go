@@ -16,7 +16,7 @@ type block struct {
 	after string
 }
 
-var fenced = regexp.MustCompile("(?ms)^( *)```(\\w*)\n(.*?)^ *```$")
+var fenced = regexp.MustCompile("(?ms)^( *)```(\\w*)\n(.*?\n) *```$")
 
 func blocksOf(page string) (all []block) {
 	for _, at := range fenced.FindAllStringSubmatchIndex(page, -1) {

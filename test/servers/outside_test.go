@@ -15,6 +15,7 @@ import (
 	"net"
 	"net/url"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -60,12 +61,9 @@ func TestBrokerStartsWithTheExternalListener(t *testing.T) {
 			directory, free := t.TempDir(), port.Free(t, 3)
 			pair, certificate := selfSigned(t)
 			keys, trusted := write(t, directory, "pair.pem", "%s", pair), write(t, directory, "ca.pem", "%s", certificate)
-			manifest := fmt.Sprintf(exposedManifest, free[0], free[1], filepath.Join(directory, "data"))
-			for line := range strings.Lines(docs.Started(t, "docs/external-access.md", "KAFKA_LISTENER_NAME_OUTSIDE")) {
-				if strings.Contains(line, "{name: KAFKA_") {
-					manifest += strings.NewReplacer("/certificates/tls-combined.pem", keys, "/certificates/ca.crt", trusted).Replace(line)
-				}
-			}
+			variables := regexp.MustCompile(`.*name: KAFKA_.*\n`).FindAllString(docs.Started(t, "docs/external-access.md", "KAFKA_LISTENER_NAME_OUTSIDE"), -1)
+			manifest := fmt.Sprintf(exposedManifest, free[0], free[1], filepath.Join(directory, "data")) +
+				strings.NewReplacer("/certificates/tls-combined.pem", keys, "/certificates/ca.crt", trusted).Replace(strings.Join(variables, ""))
 			properties := exposed(t, manifest, "OUTSIDE://:9094", fmt.Sprintf("OUTSIDE://127.0.0.1:%d", free[2]))
 			file := write(t, directory, "server.properties", "%s", properties)
 			write(t, directory, "log4j.properties", "%s", logging)

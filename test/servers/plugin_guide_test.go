@@ -58,7 +58,7 @@ func TestPluginPageStartsABrokerThatAcceptsIstiosServerName(t *testing.T) {
 		t.Fatal(err)
 	}
 	// Like a sidecar, it does not compare the certificate with the server name.
-	sidecar := &tls.Config{ServerName: "outbound_.9092_._.kafka.kafka.svc.cluster.local", Certificates: []tls.Certificate{own}, InsecureSkipVerify: true} //nolint:gosec // see above
+	sidecar := &tls.Config{ServerName: "outbound_.9092_._.kafka.kafka.svc.cluster.local", Certificates: []tls.Certificate{own}, InsecureSkipVerify: true}
 	_, option, _ := strings.Cut(strings.Trim(docs.Started(t, "docs/plugin.md", "disableExtensions"), "\"\n"), " ")
 	for _, r := range matrix(KafkaReleases) {
 		t.Run(r.Version, func(t *testing.T) {

@@ -61,7 +61,7 @@ for account in kafka/kafka shop/checkout sluice-system/sluice-rbac-sync; do
   kubectl create serviceaccount -n ${account%/*} ${account#*/}
 done
 `+docs.Started(t, "docs/tokens.md", "create serviceaccount kafka-admin")+`
-kubectl create token -n kafka kafka > broker.token
+kubectl create token kafka -n kafka > broker.token
 kubectl create token -n kafka kafka-admin --audience kafka > admin.token
 kubectl create token -n sluice-system sluice-rbac-sync --audience kafka > controller.token
 kubectl create token -n shop checkout --audience kafka > checkout.token
@@ -110,14 +110,14 @@ func (a *tokenAuthority) forged(t *testing.T) string {
 func (a *tokenAuthority) configure(t *testing.T, r Release, names ...string) (g *guarded, addresses map[string]string) {
 	t.Helper()
 	g, addresses = prepare(t, r, "info"), map[string]string{}
-	listeners, protocols := "", ""
+	var listeners, protocols strings.Builder
 	for i, number := range port.Free(t, len(names)) {
 		addresses[names[i]] = fmt.Sprint("localhost:", number)
-		listeners += fmt.Sprintf(",%s://%s", strings.ToUpper(names[i]), addresses[names[i]])
-		protocols += fmt.Sprintf(",%s:SASL_SSL", strings.ToUpper(names[i]))
+		fmt.Fprintf(&listeners, ",%s://%s", strings.ToUpper(names[i]), addresses[names[i]])
+		fmt.Fprintf(&protocols, ",%s:SASL_SSL", strings.ToUpper(names[i]))
 	}
 	g.add(t, fmt.Sprintf("%slisteners=%s\nadvertised.listeners=%s\nlistener.security.protocol.map=%s\nssl.keystore.type=PEM\nssl.keystore.location=%s\n", quickStart,
-		g.property(t, "listeners")+listeners, g.property(t, "advertised.listeners")+listeners, g.property(t, "listener.security.protocol.map")+protocols, a.path("broker.pem")))
+		g.property(t, "listeners")+listeners.String(), g.property(t, "advertised.listeners")+listeners.String(), g.property(t, "listener.security.protocol.map")+protocols.String(), a.path("broker.pem")))
 	t.Setenv("JAVA_TOOL_OPTIONS", a.local("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls="+a.keysURL+",file:///token/kafka"))
 	return g, addresses
 }
@@ -170,11 +170,11 @@ func strimziProperties(t *testing.T, resource string) string {
 	if err := yaml.Unmarshal([]byte(resource), &parsed); err != nil {
 		t.Fatal(err)
 	}
-	properties := "super.users=User:admin;User:" + parsed.Spec.Kafka.Authorization.SuperUsers[0] + "\n"
+	properties := []string{"super.users=User:admin;User:" + parsed.Spec.Kafka.Authorization.SuperUsers[0] + "\n"}
 	for name, value := range parsed.Spec.Kafka.Listeners[0].Authentication.ListenerConfig {
-		properties += "listener.name.tokens." + name + "=" + value + "\n"
+		properties = append(properties, "listener.name.tokens."+name+"="+value+"\n")
 	}
-	return properties
+	return strings.Join(properties, "")
 }
 
 func TestTokenRecipesLeadToARevocation(t *testing.T) {

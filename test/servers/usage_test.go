@@ -202,7 +202,7 @@ func usageAcrossRestart(t *testing.T, r Release) {
 	m.await(t, 4)
 	m.revoking(t, "write topics idle", 2, "the metrics are incomplete")
 	m.cut.Store(false)
-	m.await(t, 3)
+	m.await(t, 6) // VictoriaMetrics takes a while to show them
 	m.revoking(t, "write topics idle", 0, "unused")
 	m.revoking(t, "write topics earlier", 1, "in use")
 	m.revoking(t, "write topics once", 1, "in use")

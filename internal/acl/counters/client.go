@@ -135,7 +135,9 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 	// A VictoriaMetrics cluster reports missing data in a field that Prometheus' client does not read.
-	var flags struct{ IsPartial bool }
+	var flags struct {
+		IsPartial bool `json:"isPartial"`
+	}
 	if json.Unmarshal(body, &flags) == nil && flags.IsPartial {
 		return nil, errors.New("its answer may be partial: a storage node is unavailable; try again when it is back")
 	}

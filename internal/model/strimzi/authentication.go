@@ -73,7 +73,7 @@ func valuesIn(config *document.Node) func(name string) broker.Value {
 }
 
 // oauthOptions maps the fields of the authentication type oauth, which Strimzi 1.0 removed, to JAAS options.
-var oauthOptions = map[string]string{
+var oauthOptions = map[string]string{ //nolint:gosec // names
 	"validIssuerUri": "oauth.valid.issuer.uri", "jwksEndpointUri": "oauth.jwks.endpoint.uri", "userNameClaim": "oauth.username.claim", "userNamePrefix": "oauth.username.prefix",
 	"checkAudience": "oauth.check.audience", "clientId": "oauth.client.id", "customClaimCheck": "oauth.custom.claim.check",
 	"serverBearerTokenLocation": "oauth.server.bearer.token.location",
