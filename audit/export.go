@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/yaml"
 
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -152,7 +153,7 @@ func exportedMetadata(kind surroundings.Kind, name string, labels, annotations m
 func relevant(all map[string]string) map[string]string {
 	kept := map[string]string{}
 	for key, value := range all {
-		if surroundings.Matters(key) {
+		if surroundings.Matters(key) || key == restapi.Annotation {
 			kept[key] = value
 		}
 	}

@@ -49,8 +49,8 @@ PeerAuthentication is generated until then.
 Kafka Connect and schema registries get the objects that make their sidecars
 enforce the Roles in the manifests and context files.
 
-  AuthorizationPolicy  denies each REST request that no Role allows
-  EnvoyFilter          marks encoded slashes and other ambiguous paths
+  EnvoyFilter          marks each REST request with its verb and name
+  AuthorizationPolicy  denies each one that no Role allows
 
 With --expose HOST, or for pods annotated with sluice.dev/expose: HOST, the
 output also includes the objects for external access. Clients outside the mesh

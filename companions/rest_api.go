@@ -20,6 +20,7 @@ import (
 const (
 	codeRESTPolicy  verdict.Code = "companions/rest-policy"
 	codeRESTSkipped verdict.Code = "companions/rest-policy-skipped"
+	codeRESTWarning verdict.Code = "companions/rest-policy-warning"
 )
 
 type restPolicySpec struct {
@@ -29,7 +30,7 @@ type restPolicySpec struct {
 }
 
 // restAPI generates the objects that enforce Roles on Connect or a registry. It reports whether the
-// workload is one, and the caller has provided the Roles.
+// workload has a REST API, and the caller has provided the Roles.
 func (s *generator) restAPI(ctx context.Context) bool {
 	resolve := restserver.RolesIn(ctx)
 	if resolve == nil {
@@ -65,14 +66,14 @@ func (s *generator) restPolicy(ctx context.Context, server *restserver.Server, r
 	if err := s.checkSelector(server); err != nil {
 		return err
 	}
-	result, err := resolve(server, api)
+	result, err := resolve(server, api, existing)
 	if err != nil {
 		return err
 	}
 	cutOff := server.CutOff(ctx, api, result.Grants, s.inputs.Clients())
 	for binding, included := range result.Included {
 		if !included {
-			cutOff = append(cutOff, fmt.Sprintf("%s: %v", binding, kafkaroles.ErrPolicyFull))
+			cutOff = append(cutOff, fmt.Sprintf("%s is left out: %v", binding, kafkaroles.ErrPolicyFull))
 		}
 	}
 	slices.Sort(cutOff)
@@ -82,9 +83,18 @@ func (s *generator) restPolicy(ctx context.Context, server *restserver.Server, r
 	if existing != nil { // a revocation must not put it back in shadow mode
 		policy.Name, policy.DryRun = existing.Name, policy.DryRun && existing.DryRun
 	}
+	// The filter comes first, because the policy denies every request that it has not marked.
+	if has, _ := server.HasFilter(ctx, api); !has && !s.pathFilter(ctx, server, api) {
+		return errors.New("it would deny every client without its EnvoyFilter")
+	}
 	s.writeRESTPolicy(policy, existing, cutOff)
-	if has, _ := server.HasFilter(ctx); !has { // a second copy would do no harm
-		s.pathFilter(server.Object.Name + "-rest-paths")
+	// The output usually goes to kubectl, which hides its comments.
+	for _, warning := range cutOff {
+		s.omit(codeRESTWarning, s.workload.Root, "%s", warning)
+	}
+	if existing == nil && policy.DryRun {
+		s.omit(codeRESTWarning, s.workload.Root, "AuthorizationPolicy %s is in shadow mode, and would replace an enforced one of that name; "+
+			"if the cluster has it, pass the output of sluice context export with --context-file", policy.Name)
 	}
 	return nil
 }
@@ -126,15 +136,25 @@ func (s *generator) writeRESTPolicy(policy, existing *restapi.Policy, cutOff []s
 	}
 }
 
-func (s *generator) pathFilter(name string) {
+// pathFilter reports whether it has written the server's EnvoyFilter.
+func (s *generator) pathFilter(ctx context.Context, server *restserver.Server, api *restapi.API) bool {
+	const why = "it marks each request with its verb and name, which the AuthorizationPolicy then matches"
 	type fields = map[string]any
-	s.write(surroundings.EnvoyFilter, codeRESTPolicy,
-		s.newManifest("networking.istio.io/v1alpha3", "EnvoyFilter", name, envoyFilterSpec{workloadSelector{surroundings.Labels(s.labels)}, []configPatch{{
-			ApplyTo: "HTTP_FILTER",
-			Match:   fields{"context": "SIDECAR_INBOUND"},
-			Patch: fields{"operation": "INSERT_FIRST", "value": fields{"name": "sluice.rest_paths", "typed_config": fields{
-				"@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua", "default_source_code": fields{"inline_string": restapi.PathScript},
-			}}},
-		}}}),
-		"it marks requests with an encoded slash, a dot segment or another ambiguous path, which the AuthorizationPolicy then denies")
+	name := server.Object.Name + "-rest-paths"
+	outdated, _ := server.Filters(ctx, restapi.IsScript)
+	if len(outdated) > 0 {
+		name = outdated[0]
+	}
+	m := s.newManifest("networking.istio.io/v1alpha3", "EnvoyFilter", name, envoyFilterSpec{workloadSelector{surroundings.Labels(s.labels)}, []configPatch{{
+		ApplyTo: "HTTP_FILTER",
+		Match:   fields{"context": "SIDECAR_INBOUND"},
+		Patch: fields{"operation": "INSERT_FIRST", "value": fields{"name": "sluice.rest_paths", "typed_config": fields{
+			"@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua", "default_source_code": fields{"inline_string": api.Script()},
+		}}},
+	}}})
+	if len(outdated) == 0 {
+		return s.write(surroundings.EnvoyFilter, codeRESTPolicy, m, why)
+	}
+	s.Missing = append(s.Missing, Companion{Reason: codeRESTPolicy, Object: m.object(), Why: why + ". Replace the filter of this name with it", manifest: m})
+	return true
 }

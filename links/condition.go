@@ -95,7 +95,8 @@ func (r *rule) addFields(node *document.Node, fields map[string]string) (all []*
 
 func (r *rule) add(key string, values, without *document.Node) *condition {
 	one := &condition{key: key, values: r.newValueSet(key, values), without: r.newValueSet(key, without)}
-	one.forHTTP = strings.HasPrefix(key, "request.")
+	// The second is what the EnvoyFilter of a REST API records about a request.
+	one.forHTTP = strings.HasPrefix(key, "request.") || strings.HasPrefix(key, "experimental.envoy.filters.sluice[")
 	r.conditions, r.hasHTTP = append(r.conditions, one), r.hasHTTP || one.forHTTP && one.isSet()
 	return one
 }

@@ -329,7 +329,7 @@ var companionReasons = []Reason{
 		Code: "companions/rest-policy", Outcome: OutcomeCompanion,
 		Title: "Roles for the REST API of Connect or a registry",
 		Why: "Any client of these APIs can run a connector with the worker's Kafka permissions, or delete a subject. The AuthorizationPolicy " +
-			"denies each request that no Role allows, and the EnvoyFilter marks the paths that a server could read in another way than the policy.",
+			"denies each request that no Role allows, by the verb and the name with which the EnvoyFilter marks it.",
 		Do: "Apply both objects. Remove the annotation istio.io/dry-run once the sidecar logs no denial of a legitimate client. " +
 			"List the policy in rbacSync.restPolicies, or print it again whenever a Role changes.",
 	},
@@ -339,6 +339,13 @@ var companionReasons = []Reason{
 		Why: "The policy needs a sidecar that sees HTTP paths, the service accounts of the server and its operator, and all Roles of its Kafka cluster. " +
 			"Without one of them it would deny legitimate requests, or none.",
 		Do: "Make the change that the message describes, and run sluice companions again.",
+	},
+	{
+		Code: "companions/rest-policy-warning", Outcome: OutcomeCompanion,
+		Title: "The policy for a REST API may deny a client, or admit all",
+		Why: "The policy is printed, but it has no room for a RoleBinding, denies a client in the input, or is in shadow mode. " +
+			"Sluice keeps the mode and the grants of an existing policy only if that is in the input.",
+		Do: "Pass the output of sluice context export with --context-file, and make the change that the message describes before you enforce the policy.",
 	},
 	{
 		Code: CompanionRootNamespace, Outcome: OutcomeCompanion,

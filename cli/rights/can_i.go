@@ -154,6 +154,7 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) (err error) {
 	}
 	if result.Answer == no {
 		q.printWarnings(all)
+		q.warnOfOwnConnectors(ctx, all, principal, request)
 	}
 	return q.finish(result)
 }

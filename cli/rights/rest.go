@@ -128,6 +128,9 @@ func (q *questionOptions) decide(ctx context.Context, target *restserver.Access,
 			q.warnedOfStale = true
 			q.Warn(decision.Stale)
 		}
+		if detour := target.Detour(principal, need.Resource); decision.Answer == mesh.No && detour != "" {
+			decision.Because += "; however, " + detour
+		}
 		if links.Compare(decision.Answer, answer) < 0 {
 			answer = decision.Answer
 		}
@@ -194,6 +197,7 @@ func (q *canIOptions) answerREST(ctx context.Context, request access.Request) er
 			return fmt.Errorf("--principal: %w", errNoAccount)
 		}
 		answer, reasons := q.decide(ctx, target, principal, from, request)
+		q.warnOfNativeAPI(ctx, all.Inventory, target)
 		switch {
 		case answer == mesh.Unknown:
 			return fmt.Errorf("the answer for %s is unknown: %s", principal, summary(answer, reasons))
@@ -207,11 +211,21 @@ func (q *canIOptions) answerREST(ctx context.Context, request access.Request) er
 	return q.finish(result)
 }
 
+// warnOfNativeAPI reports a client whose requests are not those that the answer is about.
+func (q *canIOptions) warnOfNativeAPI(ctx context.Context, inv *inventory.Inventory, target *restserver.Access) {
+	for _, client := range q.clients(inv) {
+		if target.Server != nil && target.Server.LacksNativeAPI(ctx, target.API, target.Grants, client) {
+			q.Warn(fmt.Errorf("%s %w", client.Object, restserver.ErrNativeAPI))
+			return
+		}
+	}
+}
+
 // restRemedy returns the Role for the operations that lack one.
 func (q *canIOptions) restRemedy(all *inventory.Set, target *restserver.Access, result canIResult) string {
 	var needs []access.Requirement
 	for _, one := range result.Because {
-		if !one.Allowed && target.Grants != nil && restapi.CheckName(one.need.Pattern) == nil && target.Grants.Allowing(result.Principal, one.need) == nil {
+		if !one.Allowed && target.NeedsRole(result.Principal, one.need) {
 			needs = append(needs, one.need)
 		}
 	}
@@ -236,7 +250,7 @@ func (q *questionOptions) restHolders(ctx context.Context, request access.Reques
 		var items []holder
 		for _, principal := range append(target.Principals(), access.Everybody) {
 			answer, reasons := q.decide(ctx, target, principal, nil, request)
-			if answer == mesh.Yes || principal == access.Everybody {
+			if answer == mesh.Yes || principal == access.Everybody || target.Detour(principal, restapi.Asked(request)) != "" {
 				items = append(items, holder{Principal: principal, Allowed: answer == mesh.Yes, Unknown: answer == mesh.Unknown, Reason: summary(answer, reasons)})
 			}
 		}

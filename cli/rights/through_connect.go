@@ -5,20 +5,24 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/pipeline"
 )
 
 // maxCallers is the number of callers that a warning names.
 const maxCallers = 50
 
-// warnOfConnect names the clients that can make a request on a topic through the REST API of a Connect
-// worker. holders are those that can make it themselves.
-func (q *questionOptions) warnOfConnect(ctx context.Context, all *inventory.Set, request access.Request, holders []holder) {
+// eachWorker visits the Connect workers that may make a request on a topic, with a clause that says so.
+// holders returns the principals that can make it themselves.
+func (q *questionOptions) eachWorker(ctx context.Context, all *inventory.Set, request access.Request, holders func() []holder,
+	visit func(worker *restserver.Access, allowed string, clients []*links.Client),
+) {
 	if !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return need.Resource == access.Topic }) {
 		return
 	}
@@ -31,7 +35,7 @@ func (q *questionOptions) warnOfConnect(ctx context.Context, all *inventory.Set,
 		keepCluster(all.Inventory, q.brokers.chosen)
 	}
 	for _, worker := range all.Inventory.Servers(ctx, restapi.Connector) {
-		allowed := q.workerMay(all.Inventory, worker, holders)
+		allowed := q.workerMay(all.Inventory, worker, holders())
 		if allowed == "" {
 			continue
 		}
@@ -41,14 +45,36 @@ func (q *questionOptions) warnOfConnect(ctx context.Context, all *inventory.Set,
 			continue
 		}
 		clients, _ := all.Inventory.Workloads()
-		callers := target.Callers(ctx, clients)
+		visit(target, allowed, clients)
+	}
+}
+
+// warnOfConnect names the clients that can make a request on a topic through the REST API of a Connect
+// worker. holders are those that can make it themselves.
+func (q *questionOptions) warnOfConnect(ctx context.Context, all *inventory.Set, request access.Request, holders []holder) {
+	q.eachWorker(ctx, all, request, func() []holder { return holders }, func(worker *restserver.Access, allowed string, clients []*links.Client) {
+		callers := worker.Callers(ctx, clients)
 		if more := len(callers) - maxCallers; more > 0 {
 			callers = append(callers[:maxCallers], fmt.Sprintf("and %d more", more))
 		}
 		if len(callers) > 0 {
-			q.Warn(fmt.Errorf("Kafka Connect in %s %s, and these can run a connector there: %s", worker.Object, allowed, strings.Join(callers, ", "))) //nolint:staticcheck // a name
+			q.Warn(fmt.Errorf("Kafka Connect in %s %s, and these can run a connector there: %s", worker.Server.Object, allowed, strings.Join(callers, ", "))) //nolint:staticcheck // a name
 		}
-	}
+	})
+}
+
+// warnOfOwnConnectors qualifies a no for a client whose Role lets it run a connector.
+func (q *canIOptions) warnOfOwnConnectors(ctx context.Context, all *inventory.Set, principal string, request access.Request) {
+	holders := sync.OnceValue(func() []holder { return markHidden(all, request, holdersOfRequest(all, request)) })
+	q.eachWorker(ctx, all, request, holders, func(worker *restserver.Access, allowed string, _ []*links.Client) {
+		inMesh := principal
+		if namespace, name, ok := q.account.Account(); ok {
+			inMesh = worker.API.Principal(namespace, name)
+		}
+		if worker.RunsConnectors(inMesh) {
+			q.Warn(fmt.Errorf("%s can run a connector on Kafka Connect in %s, which %s", principal, worker.Server.Object, allowed))
+		}
+	})
 }
 
 // workerMay returns a clause about the worker's own access, or "" if it has none.

@@ -159,6 +159,6 @@ metadata:
 rules:
   # The API server only accepts a Role from an author who holds its verbs, which may be "*".
   - apiGroups: [kafka.sluice.dev]
-    resources: [topics, groups, transactionalids, subjects, connectors]
+    resources: [topics, groups, transactionalids, subjects, connectors, adminpaths]
     verbs: ["*"]
 {{- end }}

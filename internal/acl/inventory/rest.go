@@ -16,7 +16,7 @@ import (
 
 // This file relates Connect clusters and registries to the Roles of their Kafka cluster.
 
-// Servers returns the Connect clusters or the registries.
+// Servers returns the Connect clusters or the registries, and both for restapi.AdminPath.
 func (inv *Inventory) Servers(ctx context.Context, resource access.Resource) (all []*restserver.Server) {
 	if inv.Workloads == nil {
 		return nil
@@ -24,7 +24,7 @@ func (inv *Inventory) Servers(ctx context.Context, resource access.Resource) (al
 	clients, state := inv.Workloads()
 	for _, client := range clients {
 		server := restserver.Of(ctx, client, state)
-		if server != nil && server.Resource == resource && !slices.ContainsFunc(all, func(other *restserver.Server) bool { return other.Object == server.Object }) {
+		if server.Has(resource) && !slices.ContainsFunc(all, func(other *restserver.Server) bool { return other.Object == server.Object }) {
 			all = append(all, server)
 		}
 	}
@@ -44,7 +44,7 @@ func (sel *Selection) Owns(inv *Inventory, server *restserver.Server) bool {
 
 // RolesOn returns the content of a server's policy. cluster is the value of --cluster. Unlike a question,
 // a policy may rest on no assumption.
-func RolesOn(inv *Inventory, cluster string, server *restserver.Server, api *restapi.API) (*kafkaroles.RESTResult, error) {
+func RolesOn(inv *Inventory, cluster string, server *restserver.Server, api *restapi.API, stored *restapi.Policy) (*kafkaroles.RESTResult, error) {
 	all, sel := &Set{Inventory: inv}, &Selection{Cluster: cluster, ChangesACLs: true, Notify: func(error) {}}
 	if sel.reached = sel.calledByController(inv); cluster == "" {
 		sel.reached = inv.ClusterOf([]*links.Client{server.Client}, links.Address{})
@@ -63,7 +63,7 @@ func RolesOn(inv *Inventory, cluster string, server *restserver.Server, api *res
 	if err := cmp.Or(err, errors.Join(all.Doubts...), sel.checkClusterLabels(all, target)); err != nil {
 		return nil, err
 	}
-	return inv.Roles.ResolveREST(target, api), nil
+	return inv.Roles.ResolveREST(target, api, kafkaroles.Stored{Policy: stored}), nil
 }
 
 // Access returns what decides the requests to a server of the chosen Kafka cluster. If server is nil,
@@ -84,7 +84,7 @@ func (sel *Selection) Access(ctx context.Context, all *Set, resource access.Reso
 		if slices.Equal(inv.Roles.Namespaces(), []string{""}) { // as in addDeclared
 			target.Namespace = ""
 		}
-		a.Grants = inv.Roles.ResolveREST(target, a.API).Grants
+		a.Resolve(&inv.Roles.Objects, target)
 		a.Hidden = sel.missingDelegations(all, target)
 	}
 	return a, nil

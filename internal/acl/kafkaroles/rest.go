@@ -1,9 +1,9 @@
 package kafkaroles
 
 import (
+	"cmp"
 	"errors"
 	"slices"
-	"sort"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
@@ -41,10 +41,13 @@ type RESTResult struct {
 	*restapi.Grants
 	// Rules are those of its AuthorizationPolicy.
 	Rules []restapi.Rule
+	// Fill is the share of the policy's capacity that they take, and at least 1 if something is refused.
+	Fill float64
 	// Included has an entry for each binding that concerns the server. It is false if the policy has no
-	// room for it.
+	// room for some of its permissions. Refused holds those.
 	Included map[*Object]bool
-	// Origins holds the included bindings that declare each permission.
+	Refused  *restapi.Grants
+	// Origins holds the bindings that declare each permission in the policy.
 	Origins map[access.Binding][]*Object
 }
 
@@ -59,55 +62,112 @@ func (r *RESTResult) Names(resource access.Resource) bool {
 }
 
 // ErrPolicyFull explains a false entry of RESTResult.Included.
-var ErrPolicyFull = errors.New("the policy is too large to hold this binding; replace the namespace's single names with prefixes such as shop.*")
+var ErrPolicyFull = errors.New("the policy is full, so it keeps the access in force and adds none; delete unused bindings, or replace single names with prefixes such as shop.*")
 
-// ResolveREST returns what the objects allow on a server that belongs to the target Kafka cluster. If the
-// policy would be too large, the namespaces that use most of it lose their newest bindings, so that no team
-// can block the revocations of another.
-func (o *Objects) ResolveREST(target Target, api *restapi.API) *RESTResult {
+// Stored is what a server enforces now.
+type Stored struct {
+	// Policy is nil if there is none. Its rules show which grants are in force, also after a restart.
+	Policy *restapi.Policy
+	// Held lists permissions that stay in the policy even if no Role declares them, so that replacing a
+	// binding does not free its room for another.
+	Held []access.Binding
+}
+
+// restPart is what one binding, or the annotation of a Role, means for a server.
+type restPart struct {
+	*Outcome
+	permissions []access.Binding
+	// inForce holds those that the server enforces now, and widened those of which it enforces a part.
+	inForce, widened []access.Binding
+	// used is the weight of inForce in this and the older parts of its namespace.
+	used int
+}
+
+// restParts returns the parts, oldest first.
+func (o *Objects) restParts(target Target, api *restapi.API) (parts []*restPart) {
 	target.Account, target.Also = api.Principal, nil
-	type part struct {
-		object      *Object
-		permissions []access.Binding
-		// used is the weight of this and the older parts of its namespace.
-		used int
-	}
-	var parts []part
-	used, most := map[string]int{}, 0
 	for _, outcome := range o.Resolve(target).Outcomes {
 		namespace := outcome.Object.Namespace
-		permissions := slices.DeleteFunc(slices.Concat(outcome.REST, outcome.ACLs), func(b access.Binding) bool {
-			_, _, isAccount := api.Account(b.Principal)
-			return !restapi.Concerns(api.Resource(), b) || !isAccount && b.Principal != access.Everybody
-		})
+		permissions := slices.DeleteFunc(slices.Concat(outcome.REST, outcome.ACLs), func(b access.Binding) bool { return !api.Takes(b) })
 		if len(permissions) > 0 && (len(api.RoleNamespaces) == 0 || namespace == target.Namespace || slices.Contains(api.RoleNamespaces, namespace)) {
-			if outcome.Role != nil { // Deny ACLs always count
-				used[namespace] += weight(permissions)
-			}
-			parts, most = append(parts, part{outcome.Object, permissions, used[namespace]}), max(most, used[namespace])
+			parts = append(parts, &restPart{Outcome: outcome, permissions: permissions})
 		}
 	}
-	result := &RESTResult{Included: map[*Object]bool{}}
-	fits := func(share int) (ok bool) {
-		var all []access.Binding
-		result.Origins = map[access.Binding][]*Object{}
-		for _, one := range parts {
-			if result.Included[one.object] = one.used <= share; one.used > share {
-				continue
-			}
-			all = append(all, one.permissions...)
-			for _, b := range one.permissions {
-				result.Origins[b] = append(result.Origins[b], one.object)
+	slices.SortStableFunc(parts, func(a, b *restPart) int { return a.Object.Created.Compare(b.Object.Created) })
+	return parts
+}
+
+// ResolveREST returns what the objects allow on a server that belongs to the target Kafka cluster. If the
+// policy cannot hold everything, it keeps the grants in force, and adds the oldest of the others that fit.
+func (o *Objects) ResolveREST(target Target, api *restapi.API, stored Stored) *RESTResult {
+	parts, draft := o.restParts(target, api), api.NewDraft()
+	all := slices.Clone(stored.Held)
+	for _, part := range parts {
+		all = append(all, part.permissions...)
+	}
+	if !draft.Add(all, api.Capacity()) {
+		keepInForce(draft, parts, stored, api.Ceiling())
+		addInOrder(draft, parts, func(part *restPart) []access.Binding { return part.permissions }, api.Capacity())
+	}
+	result := &RESTResult{Grants: draft.Grants(), Rules: draft.Rules(), Included: map[*Object]bool{}, Origins: map[access.Binding][]*Object{}}
+	var refused []access.Binding
+	for _, part := range parts {
+		result.Included[part.Object] = true
+		for _, b := range part.permissions {
+			if draft.Has(b) {
+				result.Origins[b] = append(result.Origins[b], part.Object)
+			} else {
+				result.Included[part.Object], refused = false, append(refused, b)
 			}
 		}
-		result.Grants = restapi.NewGrants(api.Resource(), all)
-		result.Rules, ok = api.Compile(result.Grants)
-		return ok
 	}
-	if !fits(most) {
-		fits(sort.Search(most, func(share int) bool { return !fits(share) }) - 1)
+	if result.Refused, result.Fill = restapi.NewGrants(api.Resource(), refused), api.Fill(result.Rules); refused != nil {
+		result.Fill = max(result.Fill, 1)
 	}
 	return result
+}
+
+// keepInForce adds the Deny ACLs and the grants in force. Revocations must work even if those exceed the
+// limit, so then the namespace that takes most of the policy loses its newest.
+func keepInForce(draft *restapi.Draft, parts []*restPart, stored Stored, limit restapi.Limit) {
+	var denies, kept []access.Binding
+	used, enforces := map[string]int{}, stored.Policy != nil && !stored.Policy.IsOpen()
+	for _, part := range parts {
+		for _, b := range part.permissions {
+			switch {
+			case b.Deny:
+				denies = append(denies, b)
+			case !enforces:
+			case stored.Policy.InForce(b):
+				part.inForce = append(part.inForce, b)
+			case stored.Policy.PartlyInForce(b):
+				part.widened = append(part.widened, b)
+			}
+		}
+		used[part.Object.Namespace] += weight(part.inForce)
+		part.used, kept = used[part.Object.Namespace], append(kept, part.inForce...)
+	}
+	draft.Add(denies, limit) // without a grant they take no room
+	if !draft.Add(kept, limit) {
+		smallestFirst := slices.SortedStableFunc(slices.Values(parts), func(a, b *restPart) int { return cmp.Compare(a.used, b.used) })
+		addInOrder(draft, smallestFirst, func(part *restPart) []access.Binding { return part.inForce }, limit)
+	}
+	// Refusing these would take away the narrower grants that they replace.
+	addInOrder(draft, parts, func(part *restPart) []access.Binding { return part.widened }, limit)
+	draft.Add(stored.Held, limit)
+}
+
+// maxRefusals bounds the work for the bindings of one namespace that do not fit.
+const maxRefusals = 20
+
+// addInOrder adds some permissions of each part, if they fit together.
+func addInOrder(draft *restapi.Draft, parts []*restPart, of func(*restPart) []access.Binding, limit restapi.Limit) {
+	refusals := map[string]int{}
+	for _, part := range parts {
+		if namespace := part.Object.Namespace; refusals[namespace] < maxRefusals && !draft.Add(of(part), limit) {
+			refusals[namespace]++
+		}
+	}
 }
 
 // weight estimates the space that permissions take in a policy. The rule of each principal repeats those

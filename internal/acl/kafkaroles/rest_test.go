@@ -12,7 +12,7 @@ import (
 )
 
 func restAPI(resources string) *restapi.API {
-	return &restapi.API{Resources: resources, Ports: []int{8080}, TrustDomain: "example.org", Unrestricted: []string{"kafka/server"}}
+	return &restapi.API{Resources: resources, Ports: []int{8080}, TrustDomain: "example.org", Unrestricted: []string{"kafka/server"}, Format: restapi.CurrentFormat}
 }
 
 // restRoles reads lines of the form NAMESPACE SUBJECT VERBS RESOURCE NAMES.
@@ -37,7 +37,11 @@ func restRoles(lines ...string) *Objects {
 }
 
 func compiled(objects *Objects, api *restapi.API) (*RESTResult, *restapi.Policy) {
-	result := objects.ResolveREST(Target{Namespace: "kafka"}, api)
+	return compiledOver(nil, objects, api)
+}
+
+func compiledOver(stored *restapi.Policy, objects *Objects, api *restapi.API) (*RESTResult, *restapi.Policy) {
+	result := objects.ResolveREST(Target{Namespace: "kafka"}, api, Stored{Policy: stored})
 	return result, &restapi.Policy{API: *api, Rules: result.Rules}
 }
 
@@ -81,7 +85,19 @@ func TestPolicyAllowsOnlyTheRequestsOfARole(t *testing.T) {
 			"connectors", []string{"kafka system:serviceaccounts:shop grant-read connectors shop.*", "shop shop/a * connectors shop.*"},
 			"GET /connectors/shop.x", "PUT /connectors/shop.x/config",
 		},
-		"all of Kafka": {"connectors", []string{"kafka shop/a * *"}, "", "GET /connectors/x"},
+		"a final slash": {
+			"connectors", []string{"kafka shop/a write connectors"}, "POST /connectors/, GET /connectors/, PUT /connectors/x/config/",
+			"DELETE /connectors/x/, GET /connectors//, GET //connectors, GET /admin/loggers/",
+		},
+		"all verbs on all names": {"connectors", []string{"kafka shop/a * connectors,subjects,*"}, "DELETE /connectors/x", "GET /admin/loggers, GET /metrics, POST /connectors/x/tasks"},
+		"a scraper":              {"connectors", []string{"kafka shop/a read adminpaths /metrics"}, "GET /metrics, HEAD /metrics/", "PUT /metrics, GET /metrics/x, GET /, GET /connectors/x/status"},
+		"all administrative paths": {
+			"connectors", []string{"kafka shop/a * adminpaths"}, "PUT /admin/loggers/root, GET /metrics",
+			"GET /connectors, GET /connectors/x/config/, GET //connectors/x/config, GET /admin/../connectors, GET /connectors%2Fx",
+		},
+		"the config of a team's subjects":    {"subjects", []string{"kafka shop/a write adminpaths /config/shop.*"}, "PUT /config/shop.x", "PUT /config/billing.x, PUT /config"},
+		"paths are not delegated with names": {"subjects", []string{delegation, "shop shop/a * adminpaths"}, "", "GET /mode"},
+		"all of Kafka":                       {"connectors", []string{"kafka shop/a * *"}, "", "GET /connectors/x"},
 		"another team names it by a wildcard or an alias": {
 			"subjects", []string{delegation, "kafka shop/a read topics x", "shop shop/* read topics shop.x", "shop User:spiffe://cluster.local/ns/shop/sa/a read topics shop.x"},
 			"POST /subjects/x-key", "POST /subjects/shop.x-key",
@@ -130,30 +146,14 @@ func TestRoleNamespacesKeepOtherTeamsOffAServer(t *testing.T) {
 	}
 }
 
-func TestAFullPolicyDropsOnlyTheNewestBindingOfTheLargestTeam(t *testing.T) {
-	var names []string
-	for i := range 3000 {
-		names = append(names, fmt.Sprintf("shop.%0100d", i))
-	}
-	result, _ := compiled(restRoles(
-		"kafka system:serviceaccounts:shop grant connectors shop.*", "kafka system:serviceaccounts:billing grant connectors billing.*",
-		"shop shop/a write connectors shop.x", "shop shop/b write connectors "+strings.Join(names, " "), "billing billing/a write connectors billing.*",
-	), restAPI("connectors"))
-	for binding, included := range result.Included {
-		if included != (binding.Name != "r3") || len(result.Rules) == 0 {
-			t.Errorf("%s: included is %t, with %d rules", binding, included, len(result.Rules))
-		}
-	}
-}
-
 func TestCompiledRulesAgreeWithRandomGrants(t *testing.T) {
 	random := rand.New(rand.NewPCG(59, 1))
 	pick := func(words ...string) string { return words[random.IntN(len(words))] }
 	name := func() string { return pick("a", "ab", "a-", "a-v", "a-value", "a-b", "a-b-key", "b", "b/c") }
 	allowed := 0
-	for range 300 {
+	for range 600 {
 		api := restAPI(pick("subjects", "connectors"))
-		api.BasePaths = strings.Fields(pick("", "/v6 /v7"))
+		api.BasePaths, api.Format = strings.Fields(pick("", "/v6 /v7")), random.IntN(2)*restapi.CurrentFormat
 		var lines []string
 		for range 5 {
 			lines = append(lines, fmt.Sprintln("kafka", pick("n/a", "n/a", "n/b", "system:authenticated"), pick("read", "write", "delete", "alter", "*"),

@@ -9,6 +9,7 @@ import (
 // Metrics is a prometheus.Collector for the controller. Only the leader's series change.
 type Metrics struct {
 	lastSuccess, acls, warnings *prometheus.GaugeVec
+	policyFill, policyShadow    *prometheus.GaugeVec
 	rounds, changes             *prometheus.CounterVec
 }
 
@@ -35,6 +36,14 @@ func NewMetrics(clusters ...Cluster) *Metrics {
 			Name: "sluice_rbac_sync_objects_with_warnings",
 			Help: "Number of RoleBindings and Roles whose latest Events include a warning.",
 		}, []string{"kafka"}),
+		policyFill: prometheus.NewGaugeVec(prometheus.GaugeOpts{
+			Name: "sluice_rbac_sync_rest_policy_fill_ratio",
+			Help: "Share of its capacity that a policy in rbacSync.restPolicies uses; at least 1 while it has no room for a RoleBinding.",
+		}, []string{"kafka", "policy"}),
+		policyShadow: prometheus.NewGaugeVec(prometheus.GaugeOpts{
+			Name: "sluice_rbac_sync_rest_policy_shadow",
+			Help: "1 if a policy in rbacSync.restPolicies is in shadow mode, and 0 if it is enforced.",
+		}, []string{"kafka", "policy"}),
 	}
 	for _, cluster := range clusters {
 		m.lastSuccess.WithLabelValues(cluster.Name)
@@ -47,7 +56,7 @@ func NewMetrics(clusters ...Cluster) *Metrics {
 }
 
 func (m *Metrics) all() []prometheus.Collector {
-	return []prometheus.Collector{m.lastSuccess, m.rounds, m.changes, m.acls, m.warnings}
+	return []prometheus.Collector{m.lastSuccess, m.rounds, m.changes, m.acls, m.warnings, m.policyFill, m.policyShadow}
 }
 
 // Describe implements prometheus.Collector.
@@ -73,6 +82,22 @@ func (m *Metrics) finished(kafka string, err error, complete bool) {
 	if complete {
 		m.lastSuccess.WithLabelValues(kafka).SetToCurrentTime()
 	}
+}
+
+// observePolicy has no series for a policy that could not be read, which fails the round.
+func (m *Metrics) observePolicy(kafka string, p *restPolicy) {
+	name := p.Namespace + "/" + p.Name
+	if p.result == nil {
+		m.policyFill.DeleteLabelValues(kafka, name)
+		m.policyShadow.DeleteLabelValues(kafka, name)
+		return
+	}
+	shadow := 0.0
+	if p.policy.DryRun {
+		shadow = 1
+	}
+	m.policyFill.WithLabelValues(kafka, name).Set(p.result.Fill)
+	m.policyShadow.WithLabelValues(kafka, name).Set(shadow)
 }
 
 func (m *Metrics) planned(kafka string, plan *aclsync.Plan, shadow bool) {

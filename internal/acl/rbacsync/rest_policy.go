@@ -1,6 +1,7 @@
 package rbacsync
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -30,10 +31,12 @@ type restPolicy struct {
 	written map[access.Binding][]*kafkaroles.Object
 	due     map[access.Binding]time.Time
 
-	// These are the results of the last round. policy is nil if it could not be read.
-	policy   *restapi.Policy
-	included map[*kafkaroles.Object]bool
-	err      error
+	// These are the results of the last round. policy and result are nil if it could not be read.
+	policy *restapi.Policy
+	result *kafkaroles.RESTResult
+	err    error
+	// enforced is whether it was out of shadow mode when it was last read.
+	enforced bool
 }
 
 type restPolicies []*restPolicy
@@ -53,11 +56,18 @@ func (r *reconciler) syncPolicies(ctx context.Context, objects *kafkaroles.Objec
 		if p.err = r.syncPolicy(ctx, p, objects, target); p.err != nil {
 			p.err = fmt.Errorf("updating %s: %w", p, p.err)
 		}
+		if r.metrics.observePolicy(r.cluster.Name, p); p.policy == nil {
+			continue
+		}
+		if p.enforced && p.policy.DryRun {
+			r.log.Error("the policy is back in shadow mode, and denies nothing; remove its annotation "+restapi.DryRunAnnotation, "namespace", p.Namespace, "name", p.Name)
+		}
+		p.enforced = !p.policy.DryRun
 	}
 }
 
 func (r *reconciler) syncPolicy(ctx context.Context, p *restPolicy, objects *kafkaroles.Objects, target kafkaroles.Target) error {
-	p.policy, p.included = nil, nil
+	p.policy, p.result = nil, nil
 	kind, object := surroundings.AuthorizationPolicy, &unstructured.Unstructured{}
 	object.SetGroupVersionKind(schema.GroupVersionKind{Group: kind.Group, Version: "v1", Kind: kind.Name})
 	if err := r.reader.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: p.Name}, object); err != nil {
@@ -70,11 +80,12 @@ func (r *reconciler) syncPolicy(ctx context.Context, p *restPolicy, objects *kaf
 	if err != nil {
 		return err
 	}
-	result := objects.ResolveREST(target, &p.policy.API)
-	if p.included = result.Included; r.options.Shadow {
+	due := p.removalTimes(r.listed.Add(r.options.removalDelay))
+	held := slices.DeleteFunc(slices.Collect(maps.Keys(due)), func(b access.Binding) bool { return !r.listed.Before(due[b]) || !p.policy.Takes(b) })
+	if p.result = objects.ResolveREST(target, &p.policy.API, kafkaroles.Stored{Policy: p.policy, Held: held}); r.options.Shadow {
 		return nil
 	}
-	permissions, rules := p.withDelayed(result, r.listed, r.options.removalDelay)
+	permissions, rules := p.withHeld(held, due), p.result.Rules
 	if !reflect.DeepEqual(rules, p.policy.Rules) {
 		// The version makes this fail if the policy has since become an ALLOW policy, or is for another API.
 		patch, _ := json.Marshal(map[string]any{"metadata": map[string]any{"resourceVersion": object.GetResourceVersion()}, "spec": map[string]any{"rules": rules}})
@@ -91,26 +102,26 @@ func (r *reconciler) syncPolicy(ctx context.Context, p *restPolicy, objects *kaf
 	return nil
 }
 
-// withDelayed adds the permissions whose removal is not due yet, as removals does for ACLs.
-func (p *restPolicy) withDelayed(result *kafkaroles.RESTResult, now time.Time, delay time.Duration) (map[access.Binding][]*kafkaroles.Object, []restapi.Rule) {
-	all, due := maps.Clone(result.Origins), map[access.Binding]time.Time{}
-	for b, origins := range p.written {
-		at, scheduled := p.due[b]
-		if !scheduled {
-			at = now.Add(delay)
-		}
+// removalTimes returns when each written permission is removed unless a Role declares it, as removals does for ACLs.
+func (p *restPolicy) removalTimes(unscheduled time.Time) map[access.Binding]time.Time {
+	due := map[access.Binding]time.Time{}
+	for b := range p.written {
+		due[b] = cmp.Or(p.due[b], unscheduled)
+	}
+	return due
+}
+
+// withHeld schedules the removals, and returns the permissions behind the rules of the round.
+func (p *restPolicy) withHeld(held []access.Binding, due map[access.Binding]time.Time) map[access.Binding][]*kafkaroles.Object {
+	all := maps.Clone(p.result.Origins)
+	maps.DeleteFunc(due, func(b access.Binding, _ time.Time) bool { return all[b] != nil })
+	for _, b := range held {
 		if all[b] == nil {
-			if due[b] = at; now.Before(at) {
-				all[b] = origins
-			}
+			all[b] = p.written[b]
 		}
 	}
-	if p.due = due; len(all) > len(result.Origins) {
-		if rules, fits := p.policy.Compile(restapi.NewGrants(p.policy.Resource(), slices.SortedFunc(maps.Keys(all), access.Binding.Compare))); fits {
-			return all, rules
-		}
-	}
-	return result.Origins, result.Rules
+	p.due = due
+	return all
 }
 
 // onlyIn returns the permissions on subjects and connectors that a has and b lacks.
@@ -158,18 +169,28 @@ func (all restPolicies) failure() (err error) {
 	return err
 }
 
+// refuses reports whether the policy has no room for a binding, or for what another one approves for it.
+func (p *restPolicy) refuses(outcome *kafkaroles.Outcome) bool {
+	if p.result == nil {
+		return false
+	}
+	included, concerns := p.result.Included[outcome.Object]
+	return concerns && !included || slices.ContainsFunc(outcome.Requests, func(one kafkaroles.Request) bool {
+		one.ACL.Principal = p.policy.Principal(outcome.Object.Namespace, one.Account)
+		return one.Approved && p.policy.Takes(one.ACL) && !p.policy.InForce(one.ACL) &&
+			slices.ContainsFunc(p.result.Refused.Own(one.ACL.Principal), func(b access.Binding) bool { return b.Covers(one.ACL.Pattern) })
+	})
+}
+
 // notices returns the Events for the permissions of one binding on subjects and connectors.
 func (all restPolicies) notices(outcome *kafkaroles.Outcome, shadow bool) (notices []notice) {
-	if slices.ContainsFunc(all, func(p *restPolicy) bool {
-		included, concerns := p.included[outcome.Object]
-		return concerns && !included
-	}) {
-		return []notice{{string(kafkaroles.TooManyACLs), kafkaroles.ErrPolicyFull.Error()}}
+	if at := slices.IndexFunc(all, func(p *restPolicy) bool { return p.refuses(outcome) }); at >= 0 {
+		return []notice{{string(kafkaroles.TooManyACLs), fmt.Sprintf("%s: %v", all[at], kafkaroles.ErrPolicyFull)}}
 	}
 	for _, b := range slices.Concat(outcome.REST, slices.DeleteFunc(approved(outcome), func(b access.Binding) bool { return !restapi.Is(b) })) {
 		own := slices.DeleteFunc(slices.Clone(all), func(p *restPolicy) bool {
 			// An approved request is in the policy under the owner's binding.
-			return p.policy != nil && (p.policy.Resource() != b.Resource || !p.included[outcome.Object] && slices.Contains(outcome.REST, b))
+			return p.policy != nil && (!p.policy.Enforces(b.Resource) || !p.result.Included[outcome.Object] && slices.Contains(outcome.REST, b))
 		})
 		if len(own) == 0 {
 			notices = addNotice(notices, notice{reasonNotEnforced, fmt.Sprintf(

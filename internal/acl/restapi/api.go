@@ -35,6 +35,25 @@ type API struct {
 	Unrestricted []string `json:"unrestricted"`
 	// RoleNamespaces, if set, are the only ones besides Kafka's whose RoleBindings count.
 	RoleNamespaces []string `json:"roleNamespaces,omitempty"`
+	// Format is CurrentFormat, or 0 for a policy that Sluice 0.3 printed.
+	Format int `json:"format,omitempty"`
+}
+
+// CurrentFormat is that of the policies whose rules match what Script records.
+const CurrentFormat = 2
+
+// IsCurrent reports whether the policy has CurrentFormat.
+func (a *API) IsCurrent() bool { return a.Format == CurrentFormat }
+
+// Takes reports whether a permission has an effect on the server.
+func (a *API) Takes(b access.Binding) bool {
+	_, _, isAccount := a.Account(b.Principal)
+	return a.Enforces(b.Resource) && concerns(a.Resource(), b) && (isAccount || b.Principal == access.Everybody)
+}
+
+// Enforces reports whether permissions on a resource type can count on the server.
+func (a *API) Enforces(resource access.Resource) bool {
+	return resource == a.Resource() || resource == access.Topic && a.Resource() == Subject || resource == AdminPath && a.IsCurrent()
 }
 
 // Resource returns the resource type of a valid API.
@@ -54,7 +73,9 @@ const maxListed = 8
 // Validate returns an error for a field that would make the rules match too much or nothing.
 func (a *API) Validate() error {
 	switch {
-	case a.Resource() == 0:
+	case a.Format != 0 && !a.IsCurrent():
+		return fmt.Errorf("format %d is unknown to this version of Sluice; upgrade it, or print the policy again", a.Format)
+	case a.Resource() != Subject && a.Resource() != Connector:
 		return errors.New("resources must be subjects or connectors")
 	case len(a.Ports) == 0 || len(a.Ports) > maxListed || slices.Min(a.Ports) < 1 || slices.Max(a.Ports) > 65535:
 		return fmt.Errorf("ports must list 1 to %d port numbers", maxListed)
@@ -97,7 +118,7 @@ type Policy struct {
 	API
 	Name   string
 	DryRun bool
-	// Rules is nil if they have a field that Compile does not write.
+	// Rules is nil if they have a field that a Draft does not write.
 	Rules []Rule
 }
 

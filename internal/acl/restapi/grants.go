@@ -11,15 +11,15 @@ import (
 // subjectSuffixes follow a topic's name in its subjects, under the serializers' default naming strategy.
 var subjectSuffixes = []string{"-key", "-value"}
 
-// Grants holds what Roles allow on one resource type.
+// Grants holds what Roles allow on one resource type, and on the administrative paths of its servers.
 type Grants struct {
 	resource    access.Resource
 	byPrincipal map[string][]access.Binding
 }
 
-// Concerns reports whether a permission has an effect on a resource type.
-func Concerns(resource access.Resource, b access.Binding) bool {
-	return b.Resource == resource ||
+// concerns reports whether a permission has an effect on the servers of a resource type.
+func concerns(resource access.Resource, b access.Binding) bool {
+	return b.Resource == resource || b.Resource == AdminPath ||
 		resource == Subject && b.Resource == access.Topic && b.Operation&including(access.Read) != 0 && (b.Deny || b.Host == access.Anywhere)
 }
 
@@ -27,12 +27,16 @@ func Concerns(resource access.Resource, b access.Binding) bool {
 func NewGrants(resource access.Resource, permissions []access.Binding) *Grants {
 	g := &Grants{resource, map[string][]access.Binding{}}
 	for _, b := range permissions {
-		if Concerns(resource, b) {
-			b.Host = access.Anywhere // a Deny for any address counts
-			g.byPrincipal[b.Principal] = append(g.byPrincipal[b.Principal], b)
-		}
+		g.add(b)
 	}
 	return g
+}
+
+func (g *Grants) add(b access.Binding) {
+	if concerns(g.resource, b) {
+		b.Host = access.Anywhere // a Deny for any address counts
+		g.byPrincipal[b.Principal] = append(g.byPrincipal[b.Principal], b)
+	}
 }
 
 // Principals returns those that the permissions name, sorted.
@@ -43,16 +47,31 @@ func (g *Grants) Own(principal string) []access.Binding { return g.byPrincipal[p
 
 // Allowing returns the permission that allows one operation, or nil. It may be on a topic.
 func (g *Grants) Allowing(principal string, need access.Requirement) *access.Binding {
-	if CheckName(need.Pattern) != nil || strings.Contains(need.Name, "/") && !covered(g.withSlashes(), need.Pattern) {
+	if CheckName(need.Pattern) != nil || need.Resource == Subject && strings.Contains(need.Name, "/") && !covered(g.withSlashes(), need.Pattern) {
 		return nil
 	}
-	return g.names(principal, need.Operation).allowing(need)
+	return g.names(principal, need.Resource, need.Operation).allowing(need)
+}
+
+// allowsAll reports whether a principal may perform all of the operations on every name.
+func (g *Grants) allowsAll(principal string, operations access.Operations) bool {
+	for one := range operations.Each() {
+		if g.Allowing(principal, access.Requirement{Operation: one, Pattern: everything(g.resource)}) == nil {
+			return false
+		}
+	}
+	return true
+}
+
+// AdminPaths returns those that a principal may read or write.
+func (g *Grants) AdminPaths(principal string) []access.Pattern {
+	return g.names(principal, AdminPath, access.Read).whole
 }
 
 // AllowsAny reports whether a principal may perform one of the operations on at least one name.
 func (g *Grants) AllowsAny(principal string, operations access.Operations) bool {
 	for operation := range operations.Each() {
-		if n := g.names(principal, operation); len(n.whole)+len(n.ofTopics) > 0 {
+		if n := g.names(principal, g.resource, operation); len(n.whole)+len(n.ofTopics) > 0 {
 			return true
 		}
 	}
@@ -63,7 +82,7 @@ func (g *Grants) AllowsAny(principal string, operations access.Operations) bool 
 func (g *Grants) withSlashes() (all []access.Pattern) {
 	for _, own := range g.byPrincipal {
 		for _, b := range own {
-			if Is(b) && strings.Contains(b.Name, "/") {
+			if b.Resource == Subject && strings.Contains(b.Name, "/") {
 				all = append(all, b.Pattern)
 			}
 		}
@@ -108,19 +127,21 @@ func (n *names) add(to *[]access.Pattern, p access.Pattern, by *access.Binding) 
 	}
 }
 
-func (g *Grants) names(principal string, operation access.Operations) *names {
+func (g *Grants) names(principal string, resource access.Resource, operation access.Operations) *names {
 	n := &names{by: map[access.Pattern]*access.Binding{}}
 	var topics []access.Binding
 	for _, b := range slices.Concat(g.byPrincipal[principal], g.byPrincipal[access.Everybody]) {
 		switch {
 		case b.Operation&including(operation) == 0:
-		case Is(b):
+		case b.Resource == resource:
 			n.add(&n.whole, b.Pattern, &b)
-		case operation != access.Delete:
+		case b.Resource == access.Topic && resource == Subject && operation != access.Delete:
 			topics = append(topics, b)
 		}
 	}
-	n.imply(principal, operation, access.New(topics, access.Config{}).WithPartitionACLs())
+	if len(topics) > 0 {
+		n.imply(principal, operation, access.New(topics, access.Config{}).WithPartitionACLs())
+	}
 	return n
 }
 

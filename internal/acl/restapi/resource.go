@@ -16,10 +16,12 @@ import (
 const (
 	Subject   access.Resource = 64
 	Connector access.Resource = 65
+	// AdminPath is the path of a request that is not for a subject or a connector, on either kind of server.
+	AdminPath access.Resource = 66
 )
 
 // Resources lists them.
-var Resources = []access.Resource{Subject, Connector}
+var Resources = []access.Resource{Subject, Connector, AdminPath}
 
 // Is reports whether a permission is for a REST API, and not for Kafka.
 func Is(b access.Binding) bool { return slices.Contains(Resources, b.Resource) }
@@ -35,7 +37,7 @@ func Asked(request access.Request) access.Resource {
 // Named parses the singular or plural of a resource type.
 func Named(word string) (access.Resource, bool) {
 	for _, resource := range Resources {
-		if strings.TrimSuffix(strings.ToLower(word), "s") == resource.Word() {
+		if strings.EqualFold(strings.TrimSuffix(strings.ToLower(strings.ReplaceAll(word, "-", "")), "s"), resource.String()) {
 			return resource, true
 		}
 	}
@@ -44,10 +46,7 @@ func Named(word string) (access.Resource, bool) {
 
 // Product names the server that has a resource type.
 func Product(resource access.Resource) string {
-	if resource == Subject {
-		return "Schema Registry"
-	}
-	return "Kafka Connect"
+	return map[access.Resource]string{Subject: "Schema Registry", Connector: "Kafka Connect", AdminPath: "Kafka Connect or Schema Registry"}[resource]
 }
 
 var plainName = regexp.MustCompile(`^[a-zA-Z0-9._/-]+$`)
@@ -55,12 +54,22 @@ var plainName = regexp.MustCompile(`^[a-zA-Z0-9._/-]+$`)
 // CheckName returns an error unless a policy can match a pattern. Other characters have several spellings
 // in a URL, or select a context. Subjects may have slashes, as those of Protobuf imports do.
 func CheckName(p access.Pattern) error {
+	if p.Resource == AdminPath {
+		return checkPath(p)
+	}
 	segments := strings.Split(p.Name, "/")
 	if p == everything(p.Resource) || plainName.MatchString(p.Name) && (p.Resource == Subject || len(segments) == 1) &&
 		!slices.Contains(segments, ".") && !slices.Contains(segments, "..") {
 		return nil
 	}
 	return fmt.Errorf("Roles cannot grant the %s %.64q; use letters, digits, dots, dashes and underscores, and * only at the end", p.Resource.Word(), p.Name) //nolint:staticcheck // a kind
+}
+
+func checkPath(p access.Pattern) error {
+	if p == everything(AdminPath) || strings.HasPrefix(p.Name, "/") && plainName.MatchString(p.Name) && !isAmbiguous(p.Name) && (p.Prefixed || !strings.HasSuffix(p.Name, "/")) {
+		return nil
+	}
+	return fmt.Errorf("Roles cannot grant the path %.64q; write it as /metrics or /admin/loggers*, with letters, digits, dots, dashes and underscores, and without a slash at the end", p.Name) //nolint:staticcheck // a kind
 }
 
 func everything(resource access.Resource) access.Pattern {

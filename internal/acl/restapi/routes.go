@@ -29,7 +29,7 @@ type route struct {
 
 const administer = access.Read | access.Write | access.Delete
 
-// routes lists all requests that a Role can allow.
+// routes lists all requests that a permission on subjects or connectors can allow. Any other needs an AdminPath.
 //
 // Sources: rest/resources in confluentinc/schema-registry, and in connect/runtime of apache/kafka.
 var routes = map[access.Resource][]route{

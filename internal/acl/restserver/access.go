@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -24,21 +25,35 @@ type Access struct {
 
 	policy  *restapi.Policy
 	running bool
+	// refused holds what the Roles allow and the policy has no room for. closed is why it denies all.
+	refused *restapi.Grants
+	closed  error
 }
 
 // NewAccess returns an Access without Roles. trustDomain only counts if server is nil. running is true
 // if the server is that of a live cluster.
 func NewAccess(ctx context.Context, server *Server, resource access.Resource, trustDomain string, running bool) *Access {
-	a := &Access{Server: server, API: &restapi.API{Resources: resource.Word() + "s", TrustDomain: trustDomain}, running: running}
+	a := &Access{Server: server, API: &restapi.API{Resources: resource.Word() + "s", TrustDomain: trustDomain, Format: restapi.CurrentFormat}, running: running}
 	if server == nil {
 		return a
 	}
 	if a.policy, a.Unenforced = server.Enforced(ctx); a.policy != nil {
-		a.API = &a.policy.API
+		a.API, a.closed = &a.policy.API, server.checkFilter(ctx, a.policy)
 	} else {
 		a.API, _ = server.API(ctx) // Unenforced has the obstacle that matters here
 	}
 	return a
+}
+
+// Resolve sets Grants.
+func (a *Access) Resolve(objects *kafkaroles.Objects, target kafkaroles.Target) {
+	result := objects.ResolveREST(target, a.API, kafkaroles.Stored{Policy: a.policy})
+	a.Grants, a.refused = result.Grants, result.Refused
+}
+
+// NeedsRole reports whether a Role could allow an operation, and none does.
+func (a *Access) NeedsRole(principal string, need access.Requirement) bool {
+	return a.Grants != nil && a.API.Check(need) == nil && a.Grants.Allowing(principal, need) == nil && a.refused.Allowing(principal, need) == nil
 }
 
 // Decision is the answer for one operation.
@@ -74,6 +89,12 @@ func (a *Access) Decide(ctx context.Context, principal string, pods *links.End, 
 		return a.withoutRoles(ctx, pods)
 	case pods != nil && pods.Proxy.Meshed() == mesh.No:
 		return Decision{Answer: mesh.No, Because: "the client is not in the mesh, so it has no identity"}
+	case a.closed != nil && !slices.Contains(a.API.UnrestrictedPrincipals(), principal):
+		if a.running {
+			return Decision{Answer: mesh.No, Because: a.closed.Error()}
+		}
+		declared.Stale = a.closed
+		return declared
 	}
 	enforced := Decision{Answer: mesh.AnswerOf(a.policy.Allows(principal, need)), Because: "AuthorizationPolicy " + a.policy.Name}
 	switch {
@@ -94,19 +115,49 @@ func (a *Access) declared(principal string, need access.Requirement) Decision {
 	if slices.Contains(a.API.UnrestrictedPrincipals(), principal) {
 		return Decision{Answer: mesh.Yes, Because: "the service account of the server or its operator"}
 	}
+	if err := a.API.Check(need); err != nil {
+		return Decision{Answer: mesh.No, Because: err.Error()}
+	}
 	if a.Grants != nil {
 		if by := a.Grants.Allowing(principal, need); by != nil {
 			return Decision{Answer: mesh.Yes, By: by}
 		}
 	}
-	switch err := restapi.CheckName(need.Pattern); {
-	case err != nil:
-		return Decision{Answer: mesh.No, Because: err.Error()}
+	switch {
 	case a.Hidden != nil:
 		return Decision{Answer: mesh.Unknown, Because: a.Hidden.Error()}
+	case a.refused != nil && a.refused.Allowing(principal, need) != nil:
+		return Decision{Answer: mesh.No, Because: "a Role allows it, but " + kafkaroles.ErrPolicyFull.Error()}
 	default:
 		return Decision{Answer: mesh.No, Because: "no Role"}
 	}
+}
+
+// Detour describes how a principal that is denied an operation on a resource type may get the same
+// effect through other requests, or returns "".
+func (a *Access) Detour(principal string, resource access.Resource) string {
+	switch {
+	case resource == restapi.AdminPath, a.Unenforced != nil, a.closed != nil:
+		return ""
+	case resource == restapi.Connector && a.RunsConnectors(principal):
+		return "it can run a connector on this worker, and so read and change the config of every other one"
+	case a.Grants != nil && slices.ContainsFunc(a.Grants.AdminPaths(principal), reachesNames):
+		return "its adminpaths include requests that reach " + a.API.Resources + " of any name"
+	}
+	return ""
+}
+
+// reachesNames reports whether a pattern has a path that reads or changes subjects or connectors.
+func reachesNames(paths access.Pattern) bool {
+	return slices.ContainsFunc([]string{nativeAPI, "/contexts", "/config", "/subjects", "/schemas", "/connectors"}, func(prefix string) bool {
+		return kafkaroles.Overlap(paths, access.Pattern{Resource: restapi.AdminPath, Name: prefix, Prefixed: true})
+	})
+}
+
+// RunsConnectors reports whether a principal may write some connector, and so act as the worker.
+func (a *Access) RunsConnectors(principal string) bool {
+	return a.policy != nil && a.Unenforced == nil && a.policy.RunsConnectors(principal) ||
+		!a.running && a.Grants != nil && a.Grants.AllowsAny(principal, access.Write)
 }
 
 // withoutRoles answers for a server that only other policies protect.
@@ -132,7 +183,7 @@ func (a *Access) withoutRoles(ctx context.Context, pods *links.End) Decision {
 func (a *Access) Callers(ctx context.Context, clients []*links.Client) (all []string) {
 	if a.Unenforced == nil {
 		for _, principal := range append(a.Principals(), access.Everybody) {
-			if principal != PrincipalOf(a.API, a.Server.End) && (a.policy.RunsConnectors(principal) || !a.running && a.Grants != nil && a.Grants.AllowsAny(principal, access.Write)) {
+			if principal != PrincipalOf(a.API, a.Server.End) && a.RunsConnectors(principal) {
 				all = append(all, principal)
 			}
 		}

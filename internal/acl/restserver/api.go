@@ -9,7 +9,9 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
@@ -30,13 +32,20 @@ func PrincipalOf(api *restapi.API, pods *links.End) string {
 	return api.Principal(pods.Object.Namespace, topology.ServiceAccount(pods.Pod))
 }
 
+func (s *Server) roleNamespaces() []string {
+	return slices.Collect(strings.FieldsSeq(strings.ReplaceAll(s.Pod.At("metadata", "annotations", RoleNamespacesAnnotation).Text(), ",", " ")))
+}
+
 // API describes the server for a new policy. The error is why it must not get one, in which case the
 // description is incomplete.
 func (s *Server) API(ctx context.Context) (*restapi.API, error) {
+	if s.Resource == 0 {
+		return nil, s.product.uncovered()
+	}
 	domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(s.Pod), s.state) // sidecars read the default as the mesh's own
 	api := &restapi.API{
 		Resources: s.Resource.Word() + "s", Ports: s.Ports, BasePaths: s.basePaths, TrustDomain: domain, Unrestricted: []string{accountOf(s.End)},
-		RoleNamespaces: slices.Collect(strings.FieldsSeq(strings.ReplaceAll(s.Pod.At("metadata", "annotations", RoleNamespacesAnnotation).Text(), ",", " "))),
+		RoleNamespaces: s.roleNamespaces(), Format: restapi.CurrentFormat,
 	}
 	switch err := s.checkSidecar(ctx); {
 	case err != nil:
@@ -88,6 +97,31 @@ func (s *Server) Selector() *document.Node {
 	return s.strimzi.Selector
 }
 
+// nativeAPI is the root of Apicurio's own API, in which no path identifies a subject.
+const nativeAPI = "/apis/registry/"
+
+// ErrNativeAPI follows the name of a client for which LacksNativeAPI is true.
+var ErrNativeAPI = errors.New("uses Apicurio's own API, which subjects do not include; use Confluent's serializers with /apis/ccompat/v7, or grant it the adminpaths " + nativeAPI + "*")
+
+// LacksNativeAPI reports whether a client's config has the URL or the serializers of Apicurio's own API, and
+// no Role allows a path in it. grants may be nil.
+func (s *Server) LacksNativeAPI(ctx context.Context, api *restapi.API, grants *restapi.Grants, client *links.Client) bool {
+	if len(s.basePaths) == 0 || client.Pod == nil || !s.IsUsedBy(ctx, client) || slices.Contains(api.Unrestricted, accountOf(client.End)) ||
+		grants != nil && slices.ContainsFunc(grants.AdminPaths(PrincipalOf(api, client.End)), func(paths access.Pattern) bool {
+			return kafkaroles.Overlap(paths, access.Pattern{Resource: restapi.AdminPath, Name: nativeAPI, Prefixed: true})
+		}) {
+		return false
+	}
+	reader := clientconfig.NewReader(s.state, client.In, client.Object.Namespace)
+	reader.ReadPod(ctx, client.Pod, client.Processes)
+	for _, text := range reader.Config.Texts {
+		if strings.Contains(text.Value, nativeAPI) || strings.Contains(text.Value, "io.apicurio.registry.") {
+			return true
+		}
+	}
+	return false
+}
+
 // CutOff describes the visible clients to which a policy would deny every request.
 func (s *Server) CutOff(ctx context.Context, api *restapi.API, grants *restapi.Grants, clients []*links.Client) (all []string) {
 	for _, client := range clients {
@@ -95,8 +129,10 @@ func (s *Server) CutOff(ctx context.Context, api *restapi.API, grants *restapi.G
 		case client.Object == s.Object || !s.IsUsedBy(ctx, client):
 		case client.Proxy.Meshed() != mesh.Yes:
 			all = append(all, fmt.Sprintf("%s uses this API, and is not known to be in the mesh", client.Object))
-		case !slices.Contains(api.Unrestricted, accountOf(client.End)) &&
-			!grants.AllowsAny(PrincipalOf(api, client.End), s.Resource.Operations()):
+		case slices.Contains(api.Unrestricted, accountOf(client.End)):
+		case s.LacksNativeAPI(ctx, api, grants, client):
+			all = append(all, fmt.Sprintf("%s %v", client.Object, ErrNativeAPI))
+		case !grants.AllowsAny(PrincipalOf(api, client.End), s.Resource.Operations()) && len(grants.AdminPaths(PrincipalOf(api, client.End))) == 0:
 			all = append(all, fmt.Sprintf("%s uses this API, and no Role in the input grants it any %s", client.Object, api.Resources))
 		}
 	}

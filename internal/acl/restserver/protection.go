@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,7 +22,7 @@ import (
 // Protection is what keeps an arbitrary pod from using an API.
 type Protection string
 
-// The values of Protection. Partial is the policy without its EnvoyFilter, and Other is another policy or
+// The values of Protection. Partial is a policy of 0.3 without its EnvoyFilter, and Other is another policy or
 // the server's own authentication.
 const (
 	Roles   Protection = "roles"
@@ -73,6 +72,9 @@ var errNoPolicy = errors.New("no AuthorizationPolicy enforces Roles on it; sluic
 
 // Enforced returns the server's policy, if it has one, and an error unless its sidecar enforces it.
 func (s *Server) Enforced(ctx context.Context) (*restapi.Policy, error) {
+	if s.Resource == 0 {
+		return nil, s.product.uncovered()
+	}
 	policy, err := s.Policy(ctx)
 	if err == nil && (policy != nil || s.Sidecar() != mesh.Unknown) {
 		err = s.checkSidecar(ctx)
@@ -83,30 +85,47 @@ func (s *Server) Enforced(ctx context.Context) (*restapi.Policy, error) {
 		err = errNoPolicy
 	case policy.DryRun:
 		err = restapi.ShadowError(policy.Name)
-	case policy.Admits("", http.MethodGet, "/") || slices.ContainsFunc(s.Ports, func(port int) bool { return !slices.Contains(policy.Ports, port) }):
+	case policy.IsOpen() || slices.ContainsFunc(s.Ports, func(port int) bool { return !slices.Contains(policy.Ports, port) }):
 		err = fmt.Errorf("its AuthorizationPolicy %s was edited, or is for other ports; print it again with sluice companions", policy.Name)
 	}
 	return policy, err
 }
 
-// HasFilter reports whether an EnvoyFilter runs restapi.PathScript in the sidecar.
-func (s *Server) HasFilter(ctx context.Context) (bool, error) {
+// Filters returns the names of the EnvoyFilters that run a matching script in the sidecar.
+func (s *Server) Filters(ctx context.Context, matches func(script string) bool) (names []string, _ error) {
 	var has func(*document.Node) bool
-	has = func(n *document.Node) bool {
-		return strings.TrimSpace(n.Text()) == strings.TrimSpace(restapi.PathScript) || slices.ContainsFunc(n.Children, has)
-	}
+	has = func(n *document.Node) bool { return matches(n.Text()) || slices.ContainsFunc(n.Children, has) }
 	all, err := s.selecting(ctx, surroundings.EnvoyFilter, "workloadSelector", "labels")
-	return slices.ContainsFunc(all, func(one surroundings.Object) bool { return has(one.Root) }), err
+	for _, one := range all {
+		if has(one.Root) {
+			names = append(names, workload.Identify(one.Root).Name)
+		}
+	}
+	return names, err
+}
+
+// HasFilter reports whether the sidecar runs the script that a policy relies on.
+func (s *Server) HasFilter(ctx context.Context, api *restapi.API) (bool, error) {
+	names, err := s.Filters(ctx, api.WorksWith)
+	return len(names) > 0, err
+}
+
+// checkFilter returns an error if a policy is known to lack the script without which it denies all.
+func (s *Server) checkFilter(ctx context.Context, policy *restapi.Policy) error {
+	if has, err := s.HasFilter(ctx, &policy.API); has || err != nil || !policy.IsCurrent() {
+		return nil //nolint:nilerr // Protection reports it
+	}
+	return fmt.Errorf("the AuthorizationPolicy %s denies every client, because its EnvoyFilter is missing or outdated; sluice companions prints it", policy.Name)
 }
 
 // Protection returns that of the server and, unless it is Roles, the reason.
 func (s *Server) Protection(ctx context.Context) (Protection, error) {
-	_, why := s.Enforced(ctx)
+	policy, why := s.Enforced(ctx)
 	if why == nil {
-		switch has, err := s.HasFilter(ctx); {
+		switch has, err := s.HasFilter(ctx, &policy.API); {
 		case err != nil:
 			return Unknown, err
-		case has:
+		case has || policy.IsCurrent(): // without its filter, it denies all
 			return Roles, nil
 		}
 		return Partial, errors.New("its policy lacks the EnvoyFilter that marks encoded slashes; sluice companions prints it")

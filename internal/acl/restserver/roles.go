@@ -7,8 +7,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
 
-// Resolver returns what the Roles of a server's Kafka cluster allow on it.
-type Resolver func(*Server, *restapi.API) (*kafkaroles.RESTResult, error)
+// Resolver returns what the Roles of a server's Kafka cluster allow on it. stored is its policy, or nil.
+type Resolver func(server *Server, api *restapi.API, stored *restapi.Policy) (*kafkaroles.RESTResult, error)
 
 type resolverKey struct{}
 

@@ -1,17 +1,17 @@
-// Package restserver finds the REST APIs of Kafka Connect and Schema Registry, determines what protects
-// them, and generates the objects that make their sidecars enforce Roles.
+// Package restserver finds the REST APIs in front of Kafka, and determines what protects them. For Kafka
+// Connect and Schema Registry, it describes the objects that make their sidecars enforce Roles.
 package restserver
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/model/broker"
@@ -23,15 +23,17 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Server is a Connect cluster or a registry. It is not safe for concurrent use.
+// Server is a workload with a REST API. It is not safe for concurrent use.
 type Server struct {
 	*links.Client
+	// Resource is what Roles grant on it, or 0 if they do not cover it.
 	Resource access.Resource
 	// Ports are those that other pods can reach. At is the container, or else the operator's resource.
 	Ports []int
 	At    *document.Node
 
 	state     surroundings.Surroundings
+	product   *product
 	basePaths []string
 	tls       bool
 	// advertises is true if the config sets the host name at which replicas call each other.
@@ -40,7 +42,7 @@ type Server struct {
 	// its clients for credentials.
 	portsUnknown  bool
 	authenticates mesh.Answer
-	// strimzi is nil unless the workload is one of Strimzi's resources.
+	// strimzi is nil unless the workload is a KafkaConnect or KafkaMirrorMaker2.
 	strimzi *strimzi.RESTAPI
 	tracer  *links.Tracer
 }
@@ -48,32 +50,29 @@ type Server struct {
 // apicurioPaths are the roots of Apicurio Registry's versions of Confluent's API.
 var apicurioPaths = []string{"/apis/ccompat/v6", "/apis/ccompat/v7", "/apis/ccompat/v8"}
 
-// IsApicurio reports whether a registry is Apicurio's, which has other paths and properties than Confluent's.
-func IsApicurio(p *workload.Process) bool { return p.Distribution.Name == "apicurio-registry" }
-
-// defaultPort returns that of a process's API, or 0 if it has none. Strimzi runs MirrorMaker 2 as a Connect cluster.
-func defaultPort(pod *document.Node, p *workload.Process) int {
-	if p.Role == catalogue.Connect || p.Role == catalogue.SchemaRegistry {
-		return p.Distribution.Ports["rest"]
+// serving returns the first process that has a REST API, or nil. It prefers one that Roles cover.
+func serving(pod *document.Node, processes []*workload.Process) (process *workload.Process, runs *product) {
+	for _, p := range processes {
+		if found := productOf(pod, p); found != nil && (runs == nil || runs.resource == 0 && found.resource != 0) {
+			process, runs = p, found
+		}
 	}
-	if p.Role == catalogue.MirrorMaker {
-		return strimzi.WorkerPort(pod)
-	}
-	return 0
+	return process, runs
 }
 
-// serving returns the index of the process that has one of the APIs, or -1.
-func serving(pod *document.Node, processes []*workload.Process) int {
-	return slices.IndexFunc(processes, func(p *workload.Process) bool { return defaultPort(pod, p) != 0 })
+// RunsIn reports whether a workload has a REST API. w may be nil.
+func RunsIn(w *workload.Workload) bool {
+	if w == nil {
+		return false
+	}
+	p, _ := serving(w.Pod, w.Processes)
+	return p != nil
 }
 
-// RunsIn reports whether a workload has one of the APIs. w may be nil.
-func RunsIn(w *workload.Workload) bool { return w != nil && serving(w.Pod, w.Processes) >= 0 }
-
-// IsResource reports whether an object makes an operator run a Connect cluster.
+// IsResource reports whether an object makes an operator run a Connect cluster or a bridge.
 func IsResource(root *document.Node) bool {
 	kind := surroundings.KindOf(root)
-	return kind == surroundings.StrimziConnect || kind == surroundings.StrimziMirrorMaker
+	return kind == surroundings.StrimziConnect || kind == surroundings.StrimziMirrorMaker || kind == surroundings.StrimziBridge
 }
 
 // Of returns the server that a workload runs, or nil. The policies in state count as the only ones.
@@ -81,62 +80,87 @@ func Of(ctx context.Context, client *links.Client, state surroundings.Surroundin
 	if client == nil {
 		return nil
 	}
-	s := &Server{Client: client, Resource: restapi.Connector, state: surroundings.Whole(state, surroundings.Unknown), authenticates: mesh.No}
-	if at := serving(client.Pod, client.Processes); at >= 0 {
-		s.readProcess(client.Processes[at])
-	} else if IsResource(client.In.Root) {
+	s := &Server{Client: client, state: surroundings.Whole(state, surroundings.Unknown), authenticates: mesh.No}
+	var process *workload.Process
+	switch process, s.product = serving(client.Pod, client.Processes); {
+	case process != nil:
+		s.readProcess(process)
+	case surroundings.KindOf(client.In.Root) == surroundings.StrimziBridge:
+		port, _ := client.In.Root.At("spec", "http", "port").Int()
+		s.product, s.At, s.Ports = bridge, client.In.Root.Get("kind"), []int{cmp.Or(int(port), bridge.port)}
+	case IsResource(client.In.Root):
 		if m := strimzi.Describe(ctx, client.In, client.Object.Namespace, state); len(m.Groups) > 0 {
-			s.strimzi = m.RESTAPI(ctx, state)
+			s.product, s.strimzi = connect, m.RESTAPI(ctx, state)
 			s.At, s.Ports = client.In.Root.Get("kind"), []int{s.strimzi.Port}
 		}
 	}
 	if len(s.Ports) == 0 {
 		return nil
 	}
+	s.Resource = s.product.resource
 	return s
 }
 
-// authentication maps the properties that make a server authenticate its clients to the values that do.
-var authentication = map[string]*regexp.Regexp{
-	"rest.extension.classes": securityClass, "resource.extension.class": securityClass, "schema.registry.resource.extension.class": securityClass,
-	"rest.servlet.initializor.classes": securityClass, "authentication.method": turnedOn,
-	"ssl.client.auth": turnedOn, "listeners.https.ssl.client.auth": turnedOn, "ssl.client.authentication": turnedOn,
-	"auth.enabled": turnedOn, "quarkus.oidc.tenant.enabled": turnedOn, "quarkus.http.auth.basic": turnedOn,
+// Has reports whether Roles grant a resource type on the server, which may be nil.
+func (s *Server) Has(resource access.Resource) bool {
+	return s != nil && s.Resource != 0 && (resource == s.Resource || resource == restapi.AdminPath)
 }
 
-var (
-	securityClass = regexp.MustCompile(`(?i)auth|security`)
-	turnedOn      = regexp.MustCompile(`(?i)^(basic|bearer|required|true)$`)
-)
+// Exposes returns the resource type that a caller of the API reaches.
+func (s *Server) Exposes() access.Resource { return s.product.exposes }
+
+// defaultPort returns the port of a process whose config sets none. A team's own image may have another
+// default than the maker's, which then shows in the container's only port.
+func (s *Server) defaultPort(p *workload.Process) int {
+	if declared := p.Container.Get("ports").Items(); isPrivate(p) && len(declared) == 1 && !strings.Contains(declared[0].Get("name").Text(), "metrics") &&
+		!strings.Contains(declared[0].Get("name").Text(), "jmx") {
+		if port, ok := declared[0].Get("containerPort").Int(); ok {
+			return int(port)
+		}
+	}
+	return cmp.Or(p.Distribution.Ports["rest"], s.product.port)
+}
 
 func (s *Server) readProcess(p *workload.Process) {
-	if s.At = p.Container; p.Role == catalogue.SchemaRegistry {
-		s.Resource = restapi.Subject
-	}
-	if IsApicurio(p) {
+	if s.At = p.Container; s.product == apicurio {
 		s.basePaths = apicurioPaths
 	}
-	config, plain := broker.Of(p), false
+	config, plain, fallback := s.product.configOf(p), false, s.defaultPort(p)
 	s.advertises = config.Value("rest.advertised.host.name").Set || config.Value("host.name").Set
 	s.portsUnknown = config.Value(broker.ListenersProperty).Unknown && len(config.Listeners()) == 0
-	for _, listener := range config.RESTListeners(defaultPort(s.Pod, p)) {
+	listeners := config.RESTListeners(fallback)
+	if port, err := strconv.ParseUint(config.Value(s.product.portProperty).Text, 10, 16); err == nil && s.product.portProperty != "" && port != 0 {
+		listeners = []workload.Listener{{Port: int(port)}}
+	}
+	for _, listener := range listeners {
 		if listener.Port == 0 {
-			listener.Port, s.portsUnknown = defaultPort(s.Pod, p), true
+			listener.Port, s.portsUnknown = fallback, true
 		}
 		if secure := strings.EqualFold(listener.Name, "https"); !workload.IsLoopback(listener.Host) {
 			s.Ports, s.tls, plain = append(s.Ports, listener.Port), s.tls || secure, plain || !secure
 		}
 	}
-	for name, on := range authentication {
+	s.authenticates = s.asksForCredentials(p, config, plain)
+}
+
+// asksForCredentials reports whether the server authenticates its clients. plain is true if it has a port without TLS.
+func (s *Server) asksForCredentials(p *workload.Process, config *broker.Config, plain bool) mesh.Answer {
+	byStrimzi := s.labels().Get(strimzi.ClusterLabel) != nil
+	if byStrimzi && s.product == cruiseControl {
+		enabled, _ := p.Variable("STRIMZI_CC_API_AUTH_ENABLED")
+		return mesh.AnswerOf(enabled.Value != "false")
+	}
+	answer := mesh.No
+	for name, on := range s.product.authentication {
 		switch value := config.Value(name); {
 		case plain && strings.Contains(name, "ssl."):
 		case on.MatchString(value.Text):
-			s.authenticates = mesh.Yes
-			return
-		case value.Unknown && s.labels().Get(strimzi.ClusterLabel) == nil: // Strimzi rejects these properties
-			s.authenticates = mesh.Unknown
+			return mesh.Yes
+		case value.Unknown && !byStrimzi: // Strimzi rejects these properties
+			answer = mesh.Unknown
 		}
 	}
+	return answer
 }
 
 func (s *Server) labels() *document.Node { return s.Pod.At("metadata", "labels") }

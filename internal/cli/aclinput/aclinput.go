@@ -79,18 +79,41 @@ func add(ctx context.Context, inv *inventory.Inventory, a *app.App, review *app.
 // RESTRoles returns what the Roles in the inputs and the context files allow on a server. cluster is the
 // value of --cluster. It reads the inputs on first use.
 func RESTRoles(ctx context.Context, a *app.App, review *app.Review, inputs []*app.Input, cluster string) restserver.Resolver {
-	read := sync.OnceValues(func() (*inventory.Inventory, error) {
-		inv := &inventory.Inventory{}
-		err := errors.Join(errors.Join(add(ctx, inv, a, review, inputs)...), inv.Roles.Conflict())
-		inv.Roles.Objects = inv.Roles.WithContext()
-		return inv, err
-	})
-	return func(server *restserver.Server, api *restapi.API) (*kafkaroles.RESTResult, error) {
+	return resolver(sync.OnceValues(func() (*inventory.Inventory, error) { return readRoles(ctx, a, review, inputs) }), cluster)
+}
+
+// RESTRolesToCheck is RESTRoles for reviews, which run concurrently and must not read the inputs. It returns
+// nil unless there is a policy that was compiled from Roles.
+func RESTRolesToCheck(ctx context.Context, a *app.App, review *app.Review, inputs []*app.Input) restserver.Resolver {
+	if !slices.ContainsFunc(review.State.NamespacesWith(surroundings.AuthorizationPolicy, ""), func(namespace string) bool {
+		policies, _ := review.State.Objects(ctx, surroundings.AuthorizationPolicy, namespace)
+		return slices.ContainsFunc(policies, func(one surroundings.Object) bool {
+			return one.Root.At("metadata", "annotations", restapi.Annotation) != nil
+		})
+	}) {
+		return nil
+	}
+	inv, err := readRoles(ctx, a, review, inputs)
+	return resolver(func() (*inventory.Inventory, error) { return inv, err }, "")
+}
+
+func readRoles(ctx context.Context, a *app.App, review *app.Review, inputs []*app.Input) (*inventory.Inventory, error) {
+	inv := &inventory.Inventory{}
+	err := errors.Join(errors.Join(add(ctx, inv, a, review, inputs)...), inv.Roles.Conflict())
+	inv.Roles.Objects = inv.Roles.WithContext()
+	return inv, err
+}
+
+func resolver(read func() (*inventory.Inventory, error), cluster string) restserver.Resolver {
+	var inUse sync.Mutex // the inventory fills its caches on first use
+	return func(server *restserver.Server, api *restapi.API, stored *restapi.Policy) (*kafkaroles.RESTResult, error) {
+		inUse.Lock()
+		defer inUse.Unlock()
 		inv, err := read()
 		if err != nil {
 			return nil, fmt.Errorf("some Roles may be missing: %w", err)
 		}
-		return inventory.RolesOn(inv, cluster, server, api)
+		return inventory.RolesOn(inv, cluster, server, api, stored)
 	}
 }
 
