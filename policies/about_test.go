@@ -17,7 +17,7 @@ var incidental = strings.Fields(`
 
 	acl_risk_detail ambiguous_account changes_all cluster_namespace controllers copies_in_sync_property disagrees_with feature_detail link_variable
 	offsets_need other_namespace other_protocol overwritten_probe overwritten_scrape partition_acls_detail plain_by plug_in_property protocol protocol_word proxy_config_error racked_beside refused_probe_port rejection
-	rest_all_policies rest_port rest_reason
+	rest_all_policies rest_policy_fill rest_policy_old rest_policy_refused rest_policy_stale rest_port rest_reason
 	serves super_user_without_cn unauthenticated_detail`)
 
 // A message that names something which about lacks would let one finding hide another in a baseline.

@@ -293,6 +293,11 @@ rest_api := {
 	"rest_protection": "roles",
 	"rest_all_policies": true,
 	"rest_reason": "",
+	"rest_policy_fill": 10,
+	"rest_policy_refused": 0,
+	"rest_policy_old": false,
+	"rest_policy_stale": "",
+	"rest_writer_namespaces": "shop",
 }
 
 oauth_listener := {

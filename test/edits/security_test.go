@@ -1,5 +1,7 @@
 package edits
 
+import "strings"
+
 const (
 	cluster   = "            - name: CLUSTER_ID\n"
 	ownRights = "            allowPrivilegeEscalation: false\n"
@@ -65,6 +67,10 @@ var securityEdits = []edit{
 	{rule: "security/remote-jmx", deployment: "kraft", old: cluster, new: variable("KAFKA_JMX_PORT", `"9999"`) + cluster, at: `"9999"`},
 	{rule: "security/remote-jmx", deployment: "zookeeper", old: servers, new: variable("JMXPORT", `"9999"`) + servers, at: `"9999"`},
 	{rule: "security/rest-api-open", deployment: "connect", old: "- podSelector: {}", new: "- namespaceSelector: {}", at: "        - name: connect\n          image:"},
+	{rule: "security/rest-policy-full", deployment: "connect-roles", old: "notValues: [/shop.*]", new: "notValues: [/shop.*" + strings.Repeat(", /"+strings.Repeat("x", 200), 1000) + "]", at: "- name: connect\n"},
+	{rule: "security/rest-policy-stale", deployment: "connect-roles", old: "role-namespaces: shop", new: "role-namespaces: billing", at: "- name: connect\n"},
+	{rule: "security/shared-connect-worker", deployment: "connect-roles", at: "- name: connect\n",
+		old: "/sa/connect\n        - cluster.local/ns/shop/", new: "/sa/connect\n        - cluster.local/ns/billing/sa/ledger\n        - cluster.local/ns/shop/"},
 	{rule: "security/runs-as-root", deployment: "kraft", old: "        runAsUser: 1000\n", new: "        runAsUser: 0\n"},
 	{rule: "security/seccomp-unconfined", deployment: "kraft", old: "type: RuntimeDefault", new: "type: Unconfined"},
 	{rule: "security/shared-host-namespace", deployment: "kraft", old: "      serviceAccountName: kafka\n", new: "      hostPID: true\n      serviceAccountName: kafka\n"},

@@ -1,8 +1,9 @@
-// Package restfacts computes the facts about the REST API of Kafka Connect or a schema registry.
+// Package restfacts computes the facts about a REST API in front of Kafka.
 package restfacts
 
 import (
 	"context"
+	"strings"
 	"sync"
 
 	"github.com/sluice-dev/sluice/facts"
@@ -15,19 +16,19 @@ const subject facts.Subject = "rest-api"
 // Class describes such an API.
 var Class = facts.Class{
 	Subjects: []facts.Subject{subject},
-	Meaning:  "the REST API of Kafka Connect or a schema registry; the webhook does not see policies, so it has no such subject",
+	Meaning:  "the REST API of Kafka Connect, a schema registry, a bridge, ksqlDB or Cruise Control; the webhook does not see policies, so it has no such subject",
 	Table: []facts.Row{
 		facts.Text("subject", []string{string(subject)},
 			"the subject name",
 			func(*api) any { return string(subject) }, (*api).place),
-		facts.Text("rest_resource", []string{"connector", "subject"},
+		facts.Text("rest_resource", []string{"connector", "subject", "topic", "cluster"},
 			"the resource type that the API manages",
-			func(a *api) any { return a.Resource.Word() }, (*api).place),
+			func(a *api) any { return a.Exposes().Word() }, (*api).place),
 		facts.Number("rest_port",
 			"its first port",
 			func(a *api) any { return a.Ports[0] }, (*api).place),
 		facts.Text("rest_protection", []string{"roles", "partial", "other", "none", "unknown"},
-			"what stops a pod of any other namespace: the policy compiled from Roles, that policy without its EnvoyFilter, another policy or the server's own authentication, or nothing",
+			"what stops a pod of any other namespace: the policy compiled from Roles, such a policy of 0.3 without its EnvoyFilter, another policy or the server's own authentication, or nothing",
 			func(a *api) any { return string(a.protection) }, (*api).place),
 		facts.Boolean("rest_all_policies",
 			"whether all policies are visible, as in an audit and with --complete",
@@ -35,6 +36,21 @@ var Class = facts.Class{
 		facts.Text("rest_reason", nil,
 			"why Roles do not protect it, and what to do; empty if they do",
 			func(a *api) any { return a.reason }, (*api).place),
+		facts.Number("rest_policy_fill",
+			"the percentage of its capacity that the policy compiled from Roles uses, or will use with the Roles in the input; 0 without such a policy",
+			func(a *api) any { return int(100 * a.review.Fill) }, (*api).place),
+		facts.Number("rest_policy_refused",
+			"the number of RoleBindings in the input for which that policy has no room",
+			func(a *api) any { return a.review.Refused }, (*api).place),
+		facts.Boolean("rest_policy_old",
+			"whether that policy has the format of 0.3",
+			func(a *api) any { return a.review.Old }, (*api).place),
+		facts.Text("rest_policy_stale", nil,
+			"why that policy no longer fits the server, and what to do; empty if it does",
+			func(a *api) any { return textOf(a.review.Stale) }, (*api).place),
+		facts.Text("rest_writer_namespaces", nil,
+			"the namespaces whose accounts that policy lets write a connector, separated by commas; * for all",
+			func(a *api) any { return strings.Join(a.review.Writers, ", ") }, (*api).place),
 	},
 }
 
@@ -43,6 +59,7 @@ type api struct {
 	protection restserver.Protection
 	reason     string
 	complete   bool
+	review     restserver.Review
 }
 
 // Of returns the API of a server, and none for nil. complete is false if more policies may exist.
@@ -51,11 +68,22 @@ func Of(ctx context.Context, server *restserver.Server, complete bool) []facts.I
 		return nil
 	}
 	protection, why := server.Protection(ctx)
-	one := &api{Server: server, protection: protection, complete: complete}
-	if why != nil {
-		one.reason = why.Error()
+	roles, _ := ctx.Value(rolesKey{}).(restserver.Resolver)
+	return []facts.Instance{&api{Server: server, protection: protection, reason: textOf(why), complete: complete, review: server.Review(ctx, roles)}}
+}
+
+func textOf(err error) string {
+	if err == nil {
+		return ""
 	}
-	return []facts.Instance{one}
+	return err.Error()
+}
+
+type rolesKey struct{}
+
+// WithRoles provides the Roles in the manifests. A policy in files lags behind them if the controller maintains it.
+func WithRoles(ctx context.Context, roles restserver.Resolver) context.Context {
+	return context.WithValue(ctx, rolesKey{}, roles)
 }
 
 func (a *api) Named() facts.Subject { return subject }

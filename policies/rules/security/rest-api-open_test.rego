@@ -18,6 +18,13 @@ test_open_registry_mentions_other_files if {
 	contains(finding.message, "delete any subject on port 8083, unless a policy in other files")
 }
 
+test_open_bridge_and_cruise_control_report if {
+	some bridge in rest_findings({"rest_protection": "none", "rest_resource": "topic"})
+	contains(bridge.message, "read and write topics")
+	some cruise_control in rest_findings({"rest_protection": "none", "rest_resource": "cluster"})
+	contains(cruise_control.message, "move partitions")
+}
+
 test_policy_without_filter_reports if {
 	some finding in rest_findings({"rest_protection": "partial"})
 	contains(finding.message, "may reach other connectors")
