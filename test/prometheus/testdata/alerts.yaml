@@ -35,6 +35,39 @@ tests:
           - exp_labels: {severity: critical, kafka: ledger}
             exp_annotations: {summary: The ACLs of Kafka cluster ledger have stopped following the Roles.}
 
+  - name: one of two policies fills up
+    interval: 1m
+    input_series:
+      - series: sluice_rbac_sync_rest_policy_fill_ratio{kafka="kafka",policy="kafka/registry",instance="a"}
+        values: 0.79x9 0.8x10
+      - series: sluice_rbac_sync_rest_policy_fill_ratio{kafka="kafka",policy="kafka/connect",instance="a"}
+        values: 0.1x20
+    alert_rule_test:
+      - {alertname: SluiceRESTPolicyNearlyFull, eval_time: 9m, exp_alerts: []}
+      - alertname: SluiceRESTPolicyNearlyFull
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, kafka: kafka, policy: kafka/registry}
+            exp_annotations: {summary: AuthorizationPolicy kafka/registry uses 80% of its capacity.}
+
+  - name: a policy returns to shadow mode under another leader, and a new one has never left it
+    interval: 1m
+    input_series:
+      - series: sluice_rbac_sync_rest_policy_shadow{kafka="kafka",policy="kafka/connect",instance="a"}
+        values: 1x4 0x4 stale
+      - series: sluice_rbac_sync_rest_policy_shadow{kafka="kafka",policy="kafka/connect",instance="b"}
+        values: _x12 1x20 0x10
+      - series: sluice_rbac_sync_rest_policy_shadow{kafka="kafka",policy="kafka/registry",instance="b"}
+        values: _x12 1x30
+    alert_rule_test:
+      - {alertname: SluiceRESTPolicyBackInShadow, eval_time: 3m, exp_alerts: []}
+      - alertname: SluiceRESTPolicyBackInShadow
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: critical, kafka: kafka, policy: kafka/connect}
+            exp_annotations: {summary: "AuthorizationPolicy kafka/connect was enforced, and is back in shadow mode."}
+      - {alertname: SluiceRESTPolicyBackInShadow, eval_time: 40m, exp_alerts: []}
+
   - name: no controller pod runs
     interval: 1m
     input_series: []
@@ -383,6 +416,8 @@ tests:
       - {alertname: SluiceFailedOpen, eval_time: 50m, exp_alerts: []}
       - {alertname: SluiceModeInvalid, eval_time: 50m, exp_alerts: []}
       - {alertname: SluiceSettingsBroken, eval_time: 50m, exp_alerts: []}
+      - {alertname: SluiceRESTPolicyNearlyFull, eval_time: 50m, exp_alerts: []}
+      - {alertname: SluiceRESTPolicyBackInShadow, eval_time: 50m, exp_alerts: []}
       - {alertname: KafkaClientRefused, eval_time: 50m, exp_alerts: []}
       - {alertname: KafkaClientThrottled, eval_time: 50m, exp_alerts: []}
       - {alertname: KafkaClientOutdated, eval_time: 50m, exp_alerts: []}
