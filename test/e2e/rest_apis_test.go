@@ -29,6 +29,8 @@ sed 's/shop/billing/g' ../rest-apis/teams.yaml | kubectl apply -f -
 sed '/^metadata: {name: reports/,$d; s/shop/billing/g' clients.yaml | head -n -3 | kubectl apply -f -
 kubectl rollout status -n billing deploy/checkout
 sluice acl status -n billing --wait`
+	// sharedWorker lets the bindings of both teams count on the example's worker.
+	sharedWorker = `kubectl get -n kafka authorizationpolicy connect-rest-api -o yaml | sed 's/\["shop"\]/["shop","billing"]/' | kubectl replace -f -`
 )
 
 // restRequest is a method and a URL.
@@ -74,7 +76,7 @@ kubectl create configmap cluster -n kafka --from-literal id=q1Sh-9_ISia_zwGINzRv
 kubectl apply -n kafka -f ../failover/kafka.yaml
 kubectl apply -f clients.yaml
 kubectl rollout status -n kafka statefulset/kafka`)
-	succeeds(t, "cd ../rest-apis\n"+strings.Replace(documented(t, restExample, "sluice install"), " --wait", flags, 1))
+	succeeds(t, "cd ../rest-apis\ntrap 'rm cluster.yaml' EXIT\n"+strings.Replace(documented(t, restExample, "sluice install"), " --wait", flags, 1))
 }
 
 func TestRESTAPIs(t *testing.T) {
@@ -103,10 +105,13 @@ func TestRESTAPIs(t *testing.T) {
 		t.Error("the Role from acl grant --for lacks a permission")
 	}
 
-	succeeds(t, secondTeam)
+	succeeds(t, sharedWorker+"\n"+secondTeam)
+	prints(t, "sluice audit | grep security/", "security/shared-connect-worker", "security/rest-policy-stale")
 	t.Run("teams are separate", checkTeamsAreSeparate)
 	t.Run("can-i agrees", checkCanIAgreesWithSidecars)
 	t.Run("workers forward requests", checkWorkersForward)
+	t.Run("final slashes and administrative paths", checkAdminPaths)
+	t.Run("a full policy keeps its grants", checkFullPolicy)
 
 	const controller = "kubectl auth can-i --as system:serviceaccount:sluice-system:sluice-rbac-sync -n kafka "
 	succeeds(t, controller+"patch authorizationpolicy/connect-rest-api")
@@ -140,6 +145,22 @@ func checkTeamsAreSeparate(t *testing.T) {
 	}
 	awaitStatus(t, "billing/checkout", "403", denied...)
 	awaitStatus(t, "shop/checkout", "200", "GET "+connectURL+"/connectors/shop.archive/config", "GET "+registryURL+"/subjects/shop.orders-value/versions/1")
+}
+
+func checkAdminPaths(t *testing.T) {
+	const (
+		loggers = "GET " + connectURL + "/admin/loggers"
+		native  = "GET registry.kafka:8080/apis/registry/v3/search/artifacts"
+	)
+	awaitStatus(t, "shop/checkout", "200", "GET "+connectURL+"/connectors/shop.archive/config/", "GET "+registryURL+"/subjects/shop.orders-value/versions/")
+	succeeds(t, "sluice acl grant read connector '*' --as sa/reports -n shop | kubectl apply -f -")
+	awaitStatus(t, "shop/reports", "200", "GET "+connectURL+"/connectors/", "GET "+connectURL+"/connectors/?expand=status")
+	awaitStatus(t, "shop/reports", "403", loggers, native)
+	succeeds(t, "for path in '/admin/loggers*' '/apis/registry/v3/search/*'; do sluice acl grant read admin-path \"$path\" --as sa/reports -n shop | kubectl apply -f -; done")
+	awaitStatus(t, "shop/reports", "200", loggers, loggers+"/", native)
+	awaitStatus(t, "shop/reports", "403", "PUT "+connectURL+"/admin/loggers/root", "GET "+registryURL+"/mode", "GET registry.kafka:8080/apis/registry/v3/groups")
+	awaitStatus(t, "shop/checkout", "403", loggers, native)
+	succeeds(t, "sluice can-i read admin-path /admin/loggers --as deploy/reports -n shop --to "+connectURL, "yes")
 }
 
 // checkWorkersForward sends each worker a request that only the leader can serve.
