@@ -65,6 +65,11 @@ unreadable-certificates:
   look: kubectl logs --tail=-1 POD | grep -E 'the certificates in|sluice.identity.tls.directory'
   shows: an error with no successful reload after it
   fix: If the error persists, make sure that the proxy's OUTPUT_CERTS and sluice.identity.tls.directory are the same volume, and that Kafka can read it.
+istio-server-name:
+  title: The broker's JVM rejects Istio's SNI
+  look: kubectl logs --tail=-1 POD | grep 'Illegal server name'
+  shows: the plugin's warning at startup
+  fix: Add -Djdk.tls.server.disableExtensions=server_name to the broker's KAFKA_OPTS.
 plugin-property:
   title: A plugin property is misspelled, missing or invalid
   look: kubectl logs --previous POD | grep ConfigException

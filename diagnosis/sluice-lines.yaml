@@ -41,6 +41,9 @@
 - lines: ['for configuration sluice.identity.tls.directory:', Cannot use the certificates in]
   says: The plugin cannot load the mesh certificates. A running broker keeps the last ones, which will expire; a new one does not start.
   causes: [unreadable-certificates]
+- lines: [Clients with a sidecar will fail with ... because the JDK rejects the SNI]
+  says: The broker terminates Istio mTLS itself, and its JVM rejects the server name that sidecars send.
+  causes: [istio-server-name]
 - lines: [Read the certificates in ... again]
   says: The plugin reloaded the mesh certificates.
   normal: whenever Istio rotates them
