@@ -54,6 +54,7 @@ const (
 const (
 	subject Resource = iota + 64
 	connector
+	adminPath
 )
 
 var resourceNames = []string{"Topic", "Group", "Cluster", "TransactionalId", "DelegationToken", "User"}
@@ -68,6 +69,7 @@ var supported = map[Resource]Operations{
 	User:            CreateTokens | DescribeTokens,
 	subject:         Read | Write | Delete,
 	connector:       Read | Write | Delete | Alter | Describe,
+	adminPath:       Read | Write,
 }
 
 // Operations returns the operations that apply to the resource type.
@@ -103,7 +105,7 @@ func (o Operations) String() string {
 
 func (r Resource) String() string {
 	if r >= subject {
-		return []string{"Subject", "Connector"}[r-subject]
+		return []string{"Subject", "Connector", "AdminPath"}[r-subject]
 	}
 	return resourceNames[r-Topic]
 }

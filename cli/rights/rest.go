@@ -65,7 +65,7 @@ func (q *questionOptions) loadREST(ctx context.Context, resource access.Resource
 	switch {
 	case len(servers) > 0:
 	case all.Inventory.Limited != nil:
-		return nil, nil, fmt.Errorf("the answer is unknown, because no %s is visible from namespace %s; sluice acl status shows your bindings, or %s",
+		return nil, nil, fmt.Errorf("the answer is unknown, because no %s is visible from namespace %s; sluice acl status shows your bindings and who has access to your names, or %s",
 			restapi.Product(resource), all.Inventory.Limited.Namespace, all.Inventory.Limited.Missing)
 	case q.to.Host != "":
 		return nil, nil, fmt.Errorf("--to: found no %s at %s; add the manifests of the server and its Service with --context-file", restapi.Product(resource), q.to.String())

@@ -86,7 +86,7 @@ func (m *Meaning) delegate(rule access.RoleRule, verbs []string) {
 	all = slices.DeleteFunc(all, func(b access.Binding) bool { return !Delegable(b.Resource) })
 	if len(all) == 0 {
 		if len(rule.Resources) > 0 {
-			m.Invalid = append(m.Invalid, errors.New("the verb grant only applies to topics, groups, transactionalids, subjects and connectors"))
+			m.Invalid = append(m.Invalid, errors.New("the verb grant only applies to topics, groups, transactionalids, subjects, connectors and adminpaths"))
 		}
 		return
 	}
