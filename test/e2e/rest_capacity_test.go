@@ -96,7 +96,7 @@ func checkFullPolicy(t *testing.T) {
 	most, rest := writersOf(t, 1, 400), writersOf(t, 401, 440)
 	succeeds(t, "kubectl create -f "+most+" | wc -l")
 	prints(t, count, "400")
-	prints(t, "sluice audit | grep rest-policy-full", "% of its capacity")
+	prints(t, "sluice audit | grep -A1 rest-policy-full", "% of its capacity")
 
 	start := time.Now()
 	for i := range 10 {
@@ -118,7 +118,7 @@ func checkFullPolicy(t *testing.T) {
 	fails(t, "sluice can-i write subject "+added+" --as deploy/checkout -n shop", "the policy is full")
 	before := succeeds(t, count+"; "+policy+" | sha256sum")
 	succeeds(t, "kubectl rollout restart -n sluice-system deploy/sluice-rbac-sync\nkubectl rollout status -n sluice-system deploy/sluice-rbac-sync\n"+
-		"sluice acl grant describe connector restarted --as sa/reports -n shop -f ../rest-apis/teams.yaml --cluster kafka/kafka | kubectl apply -f -")
+		"sluice acl grant delete connector restarted --as sa/reports -n shop -f ../rest-apis/teams.yaml --cluster kafka/kafka | kubectl apply -f -")
 	prints(t, "kubectl get -n kafka authorizationpolicy connect-rest-api -o yaml | grep restarted", "/restarted")
 	succeeds(t, count+"; "+policy+" | sha256sum", before)
 
