@@ -22,7 +22,7 @@ type rewording struct {
 // fits applies. 0.2 and 0.3 identified most problems with mesh identity by their message.
 var rewordings = sync.OnceValue(func() (all []rewording) {
 	for _, row := range [][4]string{
-		{"", "invalid", `the verb grant only applies to topics, groups and transactionalids`, "the verb grant only applies to topics, groups, transactionalids, subjects and connectors"},
+		{"", "invalid", `the verb grant only applies to topics, groups(?: and transactionalids|, transactionalids, subjects and connectors)`, "the verb grant only applies to topics, groups, transactionalids, subjects, connectors and adminpaths"},
 		{"", "detail", `the broker config depends on the mesh identity plugin: .*? \(` + codeForm + `\).*`, "$1"},
 		{"", "detail", `(?:the broker config depends on the mesh identity plugin|the node gets no mesh identity in phase moved): .*`, "lost"},
 		{"", "detail", `whether the identity header reaches the node is unknown.*`, "header-unknown"},
