@@ -98,12 +98,18 @@ func checkFullPolicy(t *testing.T) {
 	prints(t, count, "400")
 	prints(t, "sluice audit | grep -A1 rest-policy-full", "% of its capacity")
 
-	start := time.Now()
+	// Each change waits for the clock and not for the sidecar, so that old listeners are still draining.
+	start, pace := time.Now(), time.NewTicker(6*time.Second)
+	defer pace.Stop()
 	for i := range 10 {
+		if i > 0 {
+			<-pace.C
+		}
 		succeeds(t, fmt.Sprintf("sluice acl grant read subject change%d --as sa/reports -n shop -f ../rest-apis/teams.yaml --cluster kafka/kafka | kubectl apply -f -", i))
-		awaitStatus(t, "shop/reports", "404", restRequest(fmt.Sprintf("GET %s/subjects/change%d/versions", registryURL, i)))
 	}
-	elapsed, peak := time.Since(start), sidecarPeak(t)
+	elapsed := time.Since(start)
+	awaitStatus(t, "shop/reports", "404", "GET "+registryURL+"/subjects/change9/versions")
+	peak := sidecarPeak(t)
 	if t.Logf("the sidecar's peak after ten changes in %s: %d MiB", elapsed.Round(time.Second), peak); peak >= 400 {
 		t.Error("it must stay under 400 MiB")
 	}
