@@ -14,17 +14,18 @@ guard:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -53,7 +54,8 @@ guard:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS")))))
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS")))))
     name: may-run-kafka-or-zookeeper
   validations:
   - expression: has(object.metadata.annotations) && 'sluice.dev/summary' in object.metadata.annotations
@@ -136,17 +138,18 @@ mutating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -175,7 +178,8 @@ mutating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS")))))
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS")))))
     name: may-run-kafka-or-zookeeper
   name: pods.sluice.dev
   path: /mutate
@@ -205,11 +209,12 @@ policy:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper"))
-      || [!has(container.command) && has(container.image) && (container.image.contains("kroxylicious/proxy")
-      || container.image.contains("kroxylicious/kroxylicious")) ? '''' : container.?command[?0].or(container.?args[?0]).orValue('''')].map(first,
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")) || [!has(container.command) && has(container.image)
+      && (container.image.contains("kroxylicious/proxy") || container.image.contains("kroxylicious/kroxylicious"))
+      ? '''' : container.?command[?0].or(container.?args[?0]).orValue('''')].map(first,
       first in [''/etc/kafka/docker/run'', ''/opt/bitnami/scripts/kafka/run.sh'',
       ''/opt/kafka/kafka_run.sh''] || first.matches(''(^|/)(kafka-server-start\\.sh|kafka-server-start)$'')
       ? ''kafka'' : first.matches(''(^|/)zkServer\\.sh$'') && (container.?command.orValue([])
@@ -273,10 +278,10 @@ policy:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper"))
-      ? '''' : [container.image.matches(''((^|/)apache/kafka(:[^/@]*)?|(^|/)apache/kafka-native(:[^/@]*)?)(@.*)?$'')
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")) ? '''' : [container.image.matches(''((^|/)apache/kafka(:[^/@]*)?|(^|/)apache/kafka-native(:[^/@]*)?)(@.*)?$'')
       ? ''apache-kafka'' : container.image.matches(''((^|/)apicurio/apicurio-registry(:[^/@]*)?|(^|/)apicurio/apicurio-registry-kafkasql(:[^/@]*)?|(^|/)apicurio/apicurio-registry-mem(:[^/@]*)?|(^|/)apicurio/apicurio-registry-sql(:[^/@]*)?)(@.*)?$'')
       ? ''apicurio-registry'' : container.image.matches(''((^|/)bitnami[^/]*/kafka(:[^/@]*)?|(^|/)kafka:([^/@]*bitnami[^/@]*|[^/@]*-debian-[^/@]*-r[^/@]*|[^/@]*-photon-[^/@]*-r[^/@]*))(@.*)?$'')
       ? ''bitnami-kafka'' : container.image.matches(''((^|/)kafka(:[^/@]*)?)(@.*)?$'')
@@ -317,8 +322,9 @@ policy:
       ? ''confluent-kafka'' : container.image.matches(''((^|/)cp-kafka-rest(:[^/@]*)?)(@.*)?$'')
       ? ''confluent-rest-proxy'' : container.image.matches(''((^|/)cp-schema-registry(:[^/@]*)?)(@.*)?$'')
       ? ''confluent-schema-registry'' : container.image.matches(''((^|/)cp-zookeeper(:[^/@]*)?)(@.*)?$'')
-      ? ''confluent-zookeeper'' : ''''].map(row, row != '''' && (!(has(container.command)
-      && row in [''bitnami-kafka'', ''bitnami-schema-registry'', ''bitnami-zookeeper'',
+      ? ''confluent-zookeeper'' : container.image.matches(''((^|/)karapace(:[^/@]*)?)(@.*)?$'')
+      ? ''karapace'' : ''''].map(row, row != '''' && (!(has(container.command) &&
+      row in [''bitnami-kafka'', ''bitnami-schema-registry'', ''bitnami-zookeeper'',
       ''debezium-connect'', ''kroxylicious'', ''official-zookeeper'']) && container.?command.orValue([])
       + container.?args.orValue([]) in [[], {''apache-kafka'': [''/etc/kafka/docker/run''],
       ''apicurio-registry'': [''/opt/jboss/container/java/run/run-java.sh''], ''bitnami-kafka'':
@@ -328,11 +334,11 @@ policy:
       ''confluent-kafka'': [''/etc/confluent/docker/run''], ''confluent-rest-proxy'':
       [''/etc/confluent/docker/run''], ''confluent-schema-registry'': [''/etc/confluent/docker/run''],
       ''confluent-zookeeper'': [''/etc/confluent/docker/run''], ''debezium-connect'':
-      [''start''], ''koperator-cruise-control'': [''start.sh''], ''kroxylicious'':
-      [''''], ''official-zookeeper'': [''zkServer.sh'', ''start-foreground''], ''strimzi-bridge'':
-      [''/opt/strimzi/bin/kafka_bridge_run.sh''], ''wurstmeister-kafka'': [''start-kafka.sh''],
-      ''wurstmeister-zookeeper'': [''sh'', ''-c'', ''/usr/sbin/sshd && bash /usr/bin/start-zk.sh'']}[row]]
-      || row + '' '' + container.?command[?0].or(container.?args[?0]).orValue('''')
+      [''start''], ''karapace'': [''karapace''], ''koperator-cruise-control'': [''start.sh''],
+      ''kroxylicious'': [''''], ''official-zookeeper'': [''zkServer.sh'', ''start-foreground''],
+      ''strimzi-bridge'': [''/opt/strimzi/bin/kafka_bridge_run.sh''], ''wurstmeister-kafka'':
+      [''start-kafka.sh''], ''wurstmeister-zookeeper'': [''sh'', ''-c'', ''/usr/sbin/sshd
+      && bash /usr/bin/start-zk.sh'']}[row]] || row + '' '' + container.?command[?0].or(container.?args[?0]).orValue('''')
       in [''bitnami-kafka /scripts/setup.sh'', ''bitnami-zookeeper /scripts/setup.sh'',
       ''strimzi-bridge /opt/strimzi/bin/docker/kafka_bridge_run.sh'']) ? row : '''')[0])'
     name: images
@@ -364,11 +370,12 @@ policy:
       || container.image.contains("cp-enterprise-control-center") || container.image.contains("cp-enterprise-replicator")
       || container.image.contains("cp-ksql-server") || container.image.contains("cp-ksqldb-server")
       || container.image.contains("cp-server") || container.image.contains("k8szk")
-      || container.image.contains("kafka") || container.image.contains("koperator/cruise-control")
-      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
-      || container.image.contains("pulsar") || container.image.contains("schema-registry")
-      || container.image.contains("zookeeper"))) ? variables.pod[''sluice.dev/role'']
-      : '''') : ''sluice.dev/wait-for'' in variables.pod ? ''client'' : '''''
+      || container.image.contains("kafka") || container.image.contains("karapace")
+      || container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
+      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
+      || container.image.contains("schema-registry") || container.image.contains("zookeeper")))
+      ? variables.pod[''sluice.dev/role''] : '''') : ''sluice.dev/wait-for'' in variables.pod
+      ? ''client'' : '''''
     name: declared
   - expression: variables.pod[?'proxy.istio.io/config'].orValue('')
     name: config
@@ -427,7 +434,8 @@ policy:
       ''bitnami-kafka'', ''bitnami-zookeeper'', ''confluent-kafka'', ''confluent-zookeeper'',
       ''official-zookeeper'', ''wurstmeister-kafka'', ''wurstmeister-zookeeper''])
       || object.spec.containers.exists(at, container, [{''confluent-rest-proxy'':
-      ''KAFKA_REST_PORT'', ''confluent-schema-registry'': ''SCHEMA_REGISTRY_PORT''}[?variables.images[at]].orValue('''')].exists(link,
+      ''KAFKA_REST_PORT'', ''confluent-schema-registry'': ''SCHEMA_REGISTRY_PORT'',
+      ''karapace'': ''KARAPACE_PORT''}[?variables.images[at]].orValue('''')].exists(link,
       link != '''' && !has(container.envFrom) && !container.?env.orValue([]).exists(variable,
       variable.name == link)))) && !(object.spec.containers.exists(at, container,
       variables.images[at] + variables.programs[at] == '''' && container.?image.orValue('''').matches(''kafka|zookeeper'')
@@ -463,17 +471,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -502,7 +511,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS")))))
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS")))))
     name: may-run-kafka-or-zookeeper
   name: pods.sluice.dev
   path: /validate
@@ -530,17 +540,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -569,7 +580,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: podtemplates.sluice.dev
   path: /validate
@@ -598,17 +610,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -637,7 +650,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: replicationcontrollers.sluice.dev
   path: /validate
@@ -666,17 +680,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -705,7 +720,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: daemonsets.sluice.dev
   path: /validate
@@ -734,17 +750,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -773,7 +790,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: deployments.sluice.dev
   path: /validate
@@ -802,17 +820,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -841,7 +860,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: replicasets.sluice.dev
   path: /validate
@@ -870,17 +890,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -909,7 +930,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: statefulsets.sluice.dev
   path: /validate
@@ -938,17 +960,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -977,7 +1000,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: cronjobs.sluice.dev
   path: /validate
@@ -1006,17 +1030,18 @@ validating:
       || container.image.contains("cp-enterprise-replicator") || container.image.contains("cp-ksql-server")
       || container.image.contains("cp-ksqldb-server") || container.image.contains("cp-server")
       || container.image.contains("k8szk") || container.image.contains("kafka") ||
-      container.image.contains("koperator/cruise-control") || container.image.contains("kroxylicious/kroxylicious")
-      || container.image.contains("kroxylicious/proxy") || container.image.contains("pulsar")
-      || container.image.contains("schema-registry") || container.image.contains("zookeeper")@images@)
-      || has(container.command) && (container.command.size() > 256 || container.command.exists(word,
-      (word.contains("connect") || word.contains("cruise") || word.contains("kafka")
-      || word.contains("zkServer") || word.contains("zookeeper")) && (word.size()
-      > 4096 || word.contains("/etc/kafka/docker/run") || word.contains("/opt/bitnami/scripts/kafka/run")
-      || word.contains("/opt/bitnami/scripts/zookeeper/run") || word.contains("/opt/cruise-control/cruise_control_run")
-      || word.contains("/opt/kafka/kafka_connect_run") || word.contains("/opt/kafka/kafka_mirror_maker_2_run")
-      || word.contains("/opt/kafka/kafka_mirror_maker_run") || word.contains("/opt/kafka/kafka_run")
-      || word.contains("/opt/kafka/zookeeper_run") || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
+      container.image.contains("karapace") || container.image.contains("koperator/cruise-control")
+      || container.image.contains("kroxylicious/kroxylicious") || container.image.contains("kroxylicious/proxy")
+      || container.image.contains("pulsar") || container.image.contains("schema-registry")
+      || container.image.contains("zookeeper")@images@) || has(container.command)
+      && (container.command.size() > 256 || container.command.exists(word, (word.contains("connect")
+      || word.contains("cruise") || word.contains("kafka") || word.contains("zkServer")
+      || word.contains("zookeeper")) && (word.size() > 4096 || word.contains("/etc/kafka/docker/run")
+      || word.contains("/opt/bitnami/scripts/kafka/run") || word.contains("/opt/bitnami/scripts/zookeeper/run")
+      || word.contains("/opt/cruise-control/cruise_control_run") || word.contains("/opt/kafka/kafka_connect_run")
+      || word.contains("/opt/kafka/kafka_mirror_maker_2_run") || word.contains("/opt/kafka/kafka_mirror_maker_run")
+      || word.contains("/opt/kafka/kafka_run") || word.contains("/opt/kafka/zookeeper_run")
+      || word.contains("com.linkedin.kafka.cruisecontrol.KafkaCruiseControlMain")
       || word.contains("connect-distributed") || word.contains("connect-mirror-maker")
       || word.contains("connect-standalone") || word.contains("kafka-cruise-control-start")
       || word.contains("kafka-mirror-maker") || word.contains("kafka-server-start")
@@ -1045,7 +1070,8 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
+      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: jobs.sluice.dev
   path: /validate
