@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"sort"
+
+	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
 )
 
 // comparison selects the patterns on which to compare two indexes. A principal differs from
@@ -92,8 +94,7 @@ func (c *comparison) principals() []string {
 // hostsOf returns the sorted hosts that can affect two principals.
 func (c *comparison) hostsOf(was, is string) []string {
 	hosts := slices.Concat(hostsOf(c.was[was], was), hostsOf(c.is[is], is), c.commonHosts)
-	slices.Sort(hosts)
-	return slices.Compact(hosts)
+	return aclhost.Representatives(hosts)
 }
 
 // patternsOf returns the sorted patterns on which the change from was to is can differ from the

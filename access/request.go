@@ -166,8 +166,7 @@ func hostsOf(bindings []Binding, principal string) (hosts []string) {
 			hosts = append(hosts, b.Host)
 		}
 	}
-	slices.Sort(hosts)
-	return slices.Compact(hosts)
+	return aclhost.Representatives(hosts)
 }
 
 // Fix returns the Allow ACLs to add and the Deny ACLs to remove so that a request succeeds. It never

@@ -31,7 +31,7 @@ func holdersOfRequest(all *inventory.Set, request access.Request) (items []holde
 	index := all.Index()
 	var others []holder
 	for _, principal := range sortedSet(principals) {
-		item := holderFor(index, principal, request, sortedSet(slices.Concat(hosts[principal], hosts[access.Everybody])))
+		item := holderFor(index, principal, request, aclhost.Representatives(slices.Concat(hosts[principal], hosts[access.Everybody])))
 		for _, holders := range byNeed {
 			one, listed := holders[principal]
 			if !listed {

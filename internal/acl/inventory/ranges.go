@@ -36,12 +36,12 @@ func (set *Set) RangeDoubt() error {
 	}
 }
 
-// withoutRanges makes each range match no address. Its ACL stays, because it still closes its resource.
+// withoutRanges turns each ACL for a range into a receipt, which matches no client and still closes its resource.
 func withoutRanges(acls []access.Binding) []access.Binding {
 	acls = slices.Clone(acls)
-	for i := range acls {
-		if aclhost.IsRange(acls[i].Host) {
-			acls[i].Host += " (no range before Kafka 4.4)"
+	for i, b := range acls {
+		if aclhost.IsRange(b.Host) {
+			acls[i] = b.Receipt("unmatched")
 		}
 	}
 	return acls

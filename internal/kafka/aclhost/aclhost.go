@@ -5,6 +5,8 @@
 package aclhost
 
 import (
+	"cmp"
+	"math/big"
 	"net/netip"
 	"regexp"
 	"slices"
@@ -24,6 +26,40 @@ func Matches(host, client string) bool {
 	}
 	outer, inner := parse(host), parse(client)
 	return outer.Contains(inner.Addr()) && outer.Bits() <= inner.Bits()
+}
+
+// Representatives sorts the hosts, and drops each range whose addresses all have narrower hosts.
+func Representatives(hosts []string) []string {
+	slices.Sort(hosts)
+	if hosts = slices.Compact(hosts); !slices.ContainsFunc(hosts, IsRange) {
+		return hosts
+	}
+	parsed := make([]netip.Prefix, len(hosts))
+	for i, host := range hosts {
+		parsed[i] = parse(host).Masked()
+	}
+	return slices.DeleteFunc(slices.Clone(hosts), func(host string) bool {
+		whole := parse(host).Masked()
+		if !IsRange(host) || whole.IsSingleIP() {
+			return IsRange(host) && slices.ContainsFunc(hosts, func(other string) bool { return !IsRange(other) && parse(other) == whole })
+		}
+		return areFilled(whole, slices.DeleteFunc(slices.Clone(parsed), func(p netip.Prefix) bool { return p.Bits() <= whole.Bits() || !whole.Overlaps(p) }))
+	})
+}
+
+// areFilled reports whether ranges within whole have all of its addresses.
+func areFilled(whole netip.Prefix, parts []netip.Prefix) bool {
+	slices.SortFunc(parts, func(a, b netip.Prefix) int { return cmp.Or(a.Addr().Compare(b.Addr()), a.Bits()-b.Bits()) })
+	size := func(p netip.Prefix) *big.Int {
+		return new(big.Int).Lsh(big.NewInt(1), uint(p.Addr().BitLen()-p.Bits()))
+	} //nolint:gosec // never negative
+	left, last := size(whole), netip.Prefix{}
+	for _, p := range parts {
+		if !last.Contains(p.Addr()) {
+			left, last = left.Sub(left, size(p)), p
+		}
+	}
+	return left.Sign() == 0
 }
 
 // Around returns the narrowest of the hosts that is wider than host and contains it, or "" if none is.
