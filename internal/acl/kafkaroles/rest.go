@@ -128,7 +128,7 @@ func (o *Objects) ResolveREST(target Target, api *restapi.API, stored Stored) *R
 }
 
 // keepInForce adds the Deny ACLs and the grants in force. Revocations must work even if those exceed the
-// limit, so then the namespace that takes most of the policy loses its newest.
+// limit, so then those give way whose change has made the policy grow.
 func keepInForce(draft *restapi.Draft, parts []*restPart, stored Stored, limit restapi.Limit) {
 	var denies, kept []access.Binding
 	used, enforces := map[string]int{}, stored.Policy != nil && !stored.Policy.IsOpen()
@@ -149,12 +149,43 @@ func keepInForce(draft *restapi.Draft, parts []*restPart, stored Stored, limit r
 	}
 	draft.Add(denies, limit) // without a grant they take no room
 	if !draft.Add(kept, limit) {
-		smallestFirst := slices.SortedStableFunc(slices.Values(parts), func(a, b *restPart) int { return cmp.Compare(a.used, b.used) })
-		addInOrder(draft, smallestFirst, func(part *restPart) []access.Binding { return part.inForce }, limit)
+		for _, tier := range byGrowth(parts, denies, stored.Policy) {
+			if !draft.Add(inForceOf(tier), limit) {
+				addInOrder(draft, tier, func(part *restPart) []access.Binding { return part.inForce }, limit)
+			}
+		}
 	}
 	// Refusing these would take away the narrower grants that they replace.
 	addInOrder(draft, parts, func(part *restPart) []access.Binding { return part.widened }, limit)
 	draft.Add(stored.Held, limit)
+}
+
+func inForceOf(parts []*restPart) (all []access.Binding) {
+	for _, part := range parts {
+		all = append(all, part.inForce...)
+	}
+	return all
+}
+
+// byGrowth orders the parts by their claim to the room that they had: first the namespaces that take no more
+// than before, and within those the accounts whose rules are unchanged. Small namespaces go first in each tier.
+func byGrowth(parts []*restPart, denies []access.Binding, stored *restapi.Policy) (tiers [4][]*restPart) {
+	byNamespace := map[string][]access.Binding{}
+	for _, part := range parts {
+		byNamespace[part.Object.Namespace] = append(byNamespace[part.Object.Namespace], part.inForce...)
+	}
+	grew, changed := stored.Outgrown(byNamespace), stored.Changed(slices.Concat(denies, inForceOf(parts)))
+	for _, part := range slices.SortedStableFunc(slices.Values(parts), func(a, b *restPart) int { return cmp.Compare(a.used, b.used) }) {
+		tier := 0
+		if grew[part.Object.Namespace] {
+			tier += 2
+		}
+		if slices.ContainsFunc(part.inForce, func(b access.Binding) bool { return changed[b.Principal] }) {
+			tier++
+		}
+		tiers[tier] = append(tiers[tier], part)
+	}
+	return tiers
 }
 
 // maxRefusals bounds the work for the bindings of one namespace that do not fit.

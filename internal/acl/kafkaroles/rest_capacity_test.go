@@ -74,6 +74,32 @@ func TestAPolicyNeverHasMoreRulesThanIstioAccepts(t *testing.T) {
 	}
 }
 
+// Accounts that stop sharing a rule take more room, although none of them gains anything.
+func TestNarrowedRolesEvictNoOtherGrant(t *testing.T) {
+	for _, from := range [][2]string{{"shop", "billing"}, {"kafka", "kafka"}} {
+		roles := func(name func(i int) string) *Objects {
+			lines := []string{"kafka system:serviceaccounts:shop grant subjects shop.*", "kafka system:serviceaccounts:billing grant subjects billing.*"}
+			for i := range 220 {
+				lines = append(lines, fmt.Sprintf("%s shop/a%d write subjects %s", from[0], i, name(i)))
+			}
+			for i := range 320 {
+				lines = append(lines, fmt.Sprintf("%s billing/a%d write subjects billing.%[2]d", from[1], i))
+			}
+			return restRoles(lines...)
+		}
+		_, stored := compiled(roles(func(int) string { return "shop.*" }), restAPI("subjects"))
+		_, policy := compiledOver(stored, roles(func(i int) string { return fmt.Sprint("shop.", i) }), restAPI("subjects"))
+		for i := range 320 {
+			if !writes(policy, fmt.Sprint("billing/a", i), fmt.Sprint("billing.", i)) {
+				t.Fatalf("with Roles in %v, billing's account %d has lost its grant", from, i)
+			}
+		}
+		if !writes(policy, "shop/a0", "shop.0") || writes(policy, "shop/a219", "shop.0") {
+			t.Errorf("with Roles in %v, the narrowing has no effect", from)
+		}
+	}
+}
+
 func TestAFullPolicyKeepsTheGrantsInForce(t *testing.T) {
 	for format, count := range map[int]int{0: 40, restapi.CurrentFormat: 230} {
 		api, lines := apicurioAPI(format), producers(count, 200)

@@ -109,7 +109,7 @@ func (d *Draft) Add(permissions []access.Binding, limit Limit) bool {
 func (d *Draft) compile(principal string) *compiled {
 	if d.compiled[principal] == nil {
 		c := &compiled{rules: d.format.own(principal)}
-		c.allowed, c.text = d.grants.AllowsAny(principal, d.api.Resource().Operations()) || len(d.grants.AdminPaths(principal)) > 0, jsonOf(c.rules)
+		c.allowed, c.text = d.grants.AllowsAny(principal, d.api.Resource().Operations()) || len(d.grants.AdminPaths(principal)) > 0, textOf(c.rules)
 		d.compiled[principal] = c
 	}
 	return d.compiled[principal]
