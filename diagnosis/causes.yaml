@@ -369,6 +369,12 @@ idle-limit:
   rules: [identity/limit-for-nobody]
 open-rest-api:
   rules: [security/rest-api-open]
+stale-rest-policy:
+  rules: [security/rest-policy-stale]
+full-rest-policy:
+  rules: [security/rest-policy-full]
+shared-worker:
+  rules: [security/shared-connect-worker]
 plaintext-token:
   rules: [security/token-over-plaintext]
 no-secret:
@@ -392,6 +398,10 @@ unpaced-restart:
   rules: [quorum/no-readiness-probe]
   look: kubectl get pods --sort-by .status.startTime
   shows: several brokers that started within seconds of each other
+recreated-at-once:
+  rules: [quorum/recreate-strategy]
+  look: kubectl get statefulsets -o custom-columns=NAME:.metadata.name,STRATEGY:.spec.updateStrategy.type
+  shows: Recreate for the brokers
 no-offset-sync:
   rules: [quorum/mirror-without-offset-sync]
   look: kubectl get deployments,configmaps -o yaml | sluice check --as-written -

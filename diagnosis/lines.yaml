@@ -44,7 +44,7 @@
   causes: [not-allowed, plaintext, no-proxy, no-hbone, waypoint-identity]
 - lines: ['rbac_access_denied_matched_policy[', 'RBAC: access denied']
   says: An AuthorizationPolicy denied the client. The line names it in the form ns[NAMESPACE]-policy[NAME].
-  causes: [http-fields, denied, no-rest-role]
+  causes: [http-fields, denied, no-rest-role, stale-rest-policy]
 - lines: [Incorrect istio-peer-exchange ALPN magic]
   says: One side of a connection has no istio-proxy. On its own, this is harmless.
   normal: when clients or servers are outside the mesh

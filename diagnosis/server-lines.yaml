@@ -143,6 +143,13 @@
   says: A client deleted a connector. Kafka Connect does not log who it was.
   normal: when its owner did so
   causes: [open-rest-api]
+- lines: ['clientId=connector-consumer-...Subscribed to topic(s): ...connect-configs']
+  says: A sink connector reads the topic in which Kafka Connect keeps the configs of all connectors.
+  normal: for a backup that the worker's owner runs
+  causes: [shared-worker]
+- lines: ['the policy is full, so it keeps the access in force']
+  says: The AuthorizationPolicy of a Connect cluster or a registry has no room for this RoleBinding.
+  causes: [full-rest-policy]
 - lines: ['"securityProtocol":"SASL_PLAINTEXT","principal":"User:system:serviceaccount:']
   says: A client sent its service account token to a listener without TLS.
   normal: when the mesh encrypts the connection
@@ -188,7 +195,7 @@
 # Replication
 - lines: [since there are fewer in-sync replicas than required, 'is insufficient to satisfy the min.isr requirement']
   says: A partition has fewer in-sync replicas than min.insync.replicas, so writes with acks=all fail.
-  causes: [unpaced-restart, server-gone]
+  causes: [unpaced-restart, server-gone, recreated-at-once]
 - lines: ['sync.group.offsets.enabled = false']
   says: MirrorMaker does not commit the offsets of consumer groups in the target of this flow.
   normal: for a disabled flow, or if consumers never move to the target
