@@ -163,8 +163,8 @@ func TestCompanionsMatchFixes(t *testing.T) {
 			fixes := created(a.findings(t, map[string]string{input: a.get(input), context: a.get(context)}))
 			var wanted []string
 			for text := range strings.SplitSeq(a.get(written), "---\n") {
-				// --fix never turns off mTLS that a rule asks for.
-				if text != "" && !strings.Contains(text, string(verdict.CompanionPlainServer)) {
+				// --fix never turns off mTLS that a rule asks for, and writes no policy from Roles.
+				if text != "" && !strings.Contains(text, string(verdict.CompanionPlainServer)) && !strings.Contains(text, "[companions/rest-policy]") {
 					wanted = append(wanted, text)
 				}
 			}

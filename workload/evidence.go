@@ -26,6 +26,7 @@ var evidences = []evidence{
 	{catalogue.KafkaProduct, "KAFKA_ADVERTISED_LISTENERS", withPrefix("KAFKA_", kafkaEvidence)},
 	{catalogue.KafkaProduct, "KAFKA_CFG_ADVERTISED_LISTENERS", withPrefix("KAFKA_CFG_", kafkaEvidence)},
 	{catalogue.ConnectProduct, "CONNECT_BOOTSTRAP_SERVERS", []string{"CONNECT_GROUP_ID", "CONNECT_CONFIG_STORAGE_TOPIC", "CONNECT_CONFIGURATION"}},
+	{catalogue.ConnectProduct, "BOOTSTRAP_SERVERS", []string{"CONFIG_STORAGE_TOPIC"}}, // Debezium's
 	{catalogue.SchemaRegistryProduct, "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", []string{"SCHEMA_REGISTRY_HOST_NAME", "SCHEMA_REGISTRY_LISTENERS"}},
 	{catalogue.SchemaRegistryProduct, "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS", []string{"APICURIO_STORAGE_KIND"}},
 	{catalogue.ZooKeeperProduct, "ZOO_SERVERS", []string{"ZOO_MY_ID", "ZOO_SERVER_ID"}},

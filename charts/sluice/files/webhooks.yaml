@@ -54,8 +54,9 @@ guard:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS")))))
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS")))))
     name: may-run-kafka-or-zookeeper
   validations:
   - expression: has(object.metadata.annotations) && 'sluice.dev/summary' in object.metadata.annotations
@@ -178,8 +179,9 @@ mutating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS")))))
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS")))))
     name: may-run-kafka-or-zookeeper
   name: pods.sluice.dev
   path: /mutate
@@ -511,8 +513,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS")))))
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS")))))
     name: may-run-kafka-or-zookeeper
   name: pods.sluice.dev
   path: /validate
@@ -580,8 +583,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: podtemplates.sluice.dev
   path: /validate
@@ -650,8 +654,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: replicationcontrollers.sluice.dev
   path: /validate
@@ -720,8 +725,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: daemonsets.sluice.dev
   path: /validate
@@ -790,8 +796,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: deployments.sluice.dev
   path: /validate
@@ -860,8 +867,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: replicasets.sluice.dev
   path: /validate
@@ -930,8 +938,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: statefulsets.sluice.dev
   path: /validate
@@ -1000,8 +1009,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: cronjobs.sluice.dev
   path: /validate
@@ -1070,8 +1080,9 @@ validating:
       variable.name.endsWith("ERS") && (variable.name == "KAFKA_LISTENERS" || variable.name
       == "KAFKA_CFG_LISTENERS" || variable.name == "KAFKA_ADVERTISED_LISTENERS" ||
       variable.name == "KAFKA_CFG_ADVERTISED_LISTENERS" || variable.name == "CONNECT_BOOTSTRAP_SERVERS"
-      || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS" || variable.name
-      == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name == "ZOO_SERVERS"))))))'
+      || variable.name == "BOOTSTRAP_SERVERS" || variable.name == "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"
+      || variable.name == "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS" || variable.name ==
+      "ZOO_SERVERS"))))))'
     name: may-run-kafka-or-zookeeper
   name: jobs.sluice.dev
   path: /validate

@@ -168,7 +168,13 @@ func (a *API) Check(need access.Requirement) error {
 		return err
 	}
 	path, inAPI := a.relative(need.Name)
-	switch r, _ := a.routeOf(methodFor(need.Operation), path); {
+	r, _ := a.routeOf(methodFor(need.Operation), path)
+	for _, method := range []string{http.MethodPost, http.MethodDelete, http.MethodPatch} {
+		if r == nil && need.Operation != access.Read {
+			r, _ = a.routeOf(method, path)
+		}
+	}
+	switch {
 	case !a.IsCurrent():
 		return ErrOldFormat
 	case inAPI && len(a.BasePaths) > 0:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
@@ -81,6 +82,9 @@ func (a *Access) Principals() []string {
 
 // Decide answers for a principal, or for access.Everybody. pods are those of the client, or nil if they are unknown.
 func (a *Access) Decide(ctx context.Context, principal string, pods *links.End, need access.Requirement) Decision {
+	if need.Resource == restapi.AdminPath && !need.Prefixed && need.Name != "/" { // as the policy does
+		need.Name = strings.TrimSuffix(need.Name, "/")
+	}
 	declared := a.declared(principal, need)
 	switch {
 	case a.Server == nil, a.Unenforced != nil && declared.Answer == mesh.Yes:
