@@ -92,6 +92,10 @@ func (s *generator) restPolicy(ctx context.Context, server *restserver.Server, r
 	for _, warning := range cutOff {
 		s.omit(codeRESTWarning, s.workload.Root, "%s", warning)
 	}
+	if dropped := droppedAccounts(existing, policy); len(dropped) > 0 {
+		s.omit(codeRESTWarning, s.workload.Root, "AuthorizationPolicy %s drops the accounts without a Role in the input (%d, such as %s); "+
+			"if the cluster has such Roles, pass the output of kubectl get roles,rolebindings -A -o yaml with --context-file", policy.Name, len(dropped), dropped[0])
+	}
 	if existing == nil && policy.DryRun {
 		s.omit(codeRESTWarning, s.workload.Root, "AuthorizationPolicy %s is in shadow mode, and would replace an enforced one of that name; "+
 			"if the cluster has it, pass the output of sluice context export with --context-file", policy.Name)
@@ -134,6 +138,15 @@ func (s *generator) writeRESTPolicy(policy, existing *restapi.Policy, cutOff []s
 			Reason: codeRESTPolicy, Object: m.object(), Why: why + ". Replace the policy of this name with it", manifest: m, warnings: &warnings{lines: cutOff},
 		})
 	}
+}
+
+// droppedAccounts returns the principals that an enforced policy names, and its replacement does not.
+func droppedAccounts(existing, replacement *restapi.Policy) []string {
+	if existing == nil || existing.DryRun {
+		return nil
+	}
+	kept := replacement.Principals()
+	return slices.DeleteFunc(existing.Principals(), func(principal string) bool { return slices.Contains(kept, principal) })
 }
 
 // pathFilter reports whether it has written the server's EnvoyFilter.
