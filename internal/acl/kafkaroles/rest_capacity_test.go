@@ -23,11 +23,11 @@ func apicurioAPI(format int) *restapi.API {
 // producers returns lines for restRoles, with accounts that each write five topics whose names have a length.
 func producers(count, length int) (lines []string) {
 	for i := range count {
-		line := fmt.Sprintf("kafka team%03d/app write topics", i)
+		words := []string{fmt.Sprintf("kafka team%03d/app write topics", i)}
 		for topic := range 5 {
-			line += fmt.Sprintf(" team%03d.%0*d", i, length-len("team000."), topic)
+			words = append(words, fmt.Sprintf("team%03d.%0*d", i, length-len("team000."), topic))
 		}
-		lines = append(lines, line)
+		lines = append(lines, strings.Join(words, " "))
 	}
 	return lines
 }
@@ -112,11 +112,12 @@ func TestAFullPolicyKeepsTheGrantsInForce(t *testing.T) {
 		if fit == count || fit < count/4 || !holds(stored, fit-1) || holds(stored, fit) || full.Fill != 1 {
 			t.Fatalf("format %d: want the oldest of %d bindings, got all but %v", format, count, refused(full))
 		}
-		var more, subjects string
+		var topics, names strings.Builder
 		for i := range 30 {
-			more += fmt.Sprintf(" new.%0200d", i)
-			subjects += fmt.Sprintf(" %s%d", topic(0), i)
+			fmt.Fprintf(&topics, " new.%0200d", i)
+			fmt.Fprintf(&names, " %s%d", topic(0), i)
 		}
+		more, subjects := topics.String(), names.String()
 		for name, change := range map[string]struct {
 			edit  func(*Objects)
 			first string

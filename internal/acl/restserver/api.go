@@ -114,7 +114,7 @@ func (s *Server) LacksNativeAPI(ctx context.Context, api *restapi.API, grants *r
 	}
 	reader := clientconfig.NewReader(s.state, client.In, client.Object.Namespace)
 	reader.ReadPod(ctx, client.Pod, client.Processes)
-	for _, text := range reader.Config.Texts {
+	for _, text := range reader.Texts {
 		if strings.Contains(text.Value, nativeAPI) || strings.Contains(text.Value, "io.apicurio.registry.") {
 			return true
 		}

@@ -52,7 +52,7 @@ func areFilled(whole netip.Prefix, parts []netip.Prefix) bool {
 	slices.SortFunc(parts, func(a, b netip.Prefix) int { return cmp.Or(a.Addr().Compare(b.Addr()), a.Bits()-b.Bits()) })
 	size := func(p netip.Prefix) *big.Int {
 		return new(big.Int).Lsh(big.NewInt(1), uint(p.Addr().BitLen()-p.Bits()))
-	} //nolint:gosec // never negative
+	}
 	left, last := size(whole), netip.Prefix{}
 	for _, p := range parts {
 		if !last.Contains(p.Addr()) {
