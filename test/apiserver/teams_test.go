@@ -229,6 +229,17 @@ func TestTeamsManageAccessWithOneNamespacesPermissions(t *testing.T) {
 	bindTopics(t, w.kafka, "gone", "", "shop*", "grant", teamOf("gone"))
 	member{t, w.kafka, w.admin}.sees("audit --fail-on never", 0, "acl/overlapping-delegation", "acl/missing-namespace", "ns/vault/sa/backup")
 
+	// Another namespace's grants to the owner's accounts do not hide who has its topics.
+	flood := bindTopics(t, w.kafka, "flood", "events", "other", "read", accountIn(shop, "payroll"))
+	for i := range 3000 {
+		flood.Rules[0].ResourceNames = append(flood.Rules[0].ResourceNames, fmt.Sprint("other", i))
+	}
+	if err := plane.client.Update(t.Context(), flood); err != nil {
+		t.Fatal(err)
+	}
+	owner.sees("can-i read topic other --as sa/payroll --cluster events", 2, "too many")
+	owner.sees("who-can write topic shop.salaries --cluster events", 0, "/sa/payroll", "NO  User:*")
+
 	config := rest.CopyConfig(plane.config)
 	config.Impersonate.UserName = self
 	controller, err := client.New(config, client.Options{})

@@ -115,17 +115,19 @@ func (set *Set) useStatus(limited *Limits, c *teamstatus.Cluster) {
 		set.Hidden = err
 		return
 	}
-	if c.ACLs == nil {
+	// The status shows what became of the other objects' ACLs.
+	set.Bindings = slices.DeleteFunc(set.Bindings, func(b access.Binding) bool { return set.UserOf(b.Principal) == nil })
+	var onOwnNames []access.Binding
+	for _, one := range c.Access {
+		onOwnNames = append(onOwnNames, slices.DeleteFunc(teamstatus.Bindings(one.ACLs), restapi.Is)...)
+	}
+	if set.showsAllOn = c.ShowsAllOn; c.ACLs == nil { // any team can grant this one's accounts too many
+		set.Bindings, set.hasRoles = append(set.Bindings, onOwnNames...), len(c.Owned) > 0
 		set.Hidden = fmt.Errorf("the Roles controller has not reported the ACLs of Kafka cluster %s, because it cannot read them or they are too many; %s", c.Name, limited.Missing)
 		return
 	}
-	// The status shows what became of the other objects' ACLs.
-	set.Bindings = slices.DeleteFunc(set.Bindings, func(b access.Binding) bool { return set.UserOf(b.Principal) == nil })
-	set.Bindings = append(set.Bindings, teamstatus.Bindings(c.ACLs)...)
-	for _, one := range c.Access {
-		set.Bindings = append(set.Bindings, slices.DeleteFunc(teamstatus.Bindings(one.ACLs), restapi.Is)...)
-	}
-	set.hasRoles, set.showsDenies, set.isComplete, set.showsAllOn = true, true, c.AccountsOf(limited.Namespace), c.ShowsAllOn
+	set.Bindings = slices.Concat(set.Bindings, teamstatus.Bindings(c.ACLs), onOwnNames)
+	set.hasRoles, set.showsDenies, set.isComplete = true, true, c.AccountsOf(limited.Namespace)
 	set.Doubts = append(set.Doubts, errors.New("this uses the ACLs of Kafka cluster "+c.Name+" that the Roles controller has reported to namespace "+limited.Namespace))
 }
 

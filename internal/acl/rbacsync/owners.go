@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 )
 
@@ -51,7 +52,8 @@ func (t *teams) addAccess(s *state, actual []access.Binding, origins map[access.
 	}
 }
 
-// actingOn returns the ACLs that apply to some of the names. Create and Delete on the cluster apply to all topics.
+// actingOn returns the ACLs that apply to some of the names. Create and Delete on the cluster apply to all
+// topics, and some administrative paths to all subjects, including those of topics.
 func actingOn(names []access.Pattern, byPattern [][]access.Binding) (all []access.Binding) {
 	if len(names) == 0 {
 		return nil
@@ -60,7 +62,7 @@ func actingOn(names []access.Pattern, byPattern [][]access.Binding) (all []acces
 	for _, acls := range byPattern {
 		if on := acls[0].Pattern; on.Resource == access.Cluster && hasTopics {
 			all = append(all, slices.DeleteFunc(slices.Clone(acls), func(b access.Binding) bool { return b.Operation&(access.Create|access.Delete|access.All) == 0 })...)
-		} else if slices.ContainsFunc(names, func(p access.Pattern) bool { return p.Resource == on.Resource && kafkaroles.Overlap(p, on) }) {
+		} else if on.Resource == restapi.AdminPath && restapi.ReachesNames(on) || slices.ContainsFunc(names, func(p access.Pattern) bool { return p.Resource == on.Resource && kafkaroles.Overlap(p, on) }) {
 			all = append(all, acls...)
 		}
 	}

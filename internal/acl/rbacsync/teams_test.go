@@ -179,6 +179,10 @@ func TestAnOwnerSeesAllAccessToItsNames(t *testing.T) {
 	w.grant("reports", "shop.secret", "read", rbacv1.Subject{Kind: "ServiceAccount", Namespace: "pay", Name: "app"})
 	w.grant("bus", "s*", "delete", app)
 	w.grant("bus", "other", "read", app)
+	for _, path := range []string{"/metrics", "/config/shop.*"} {
+		w.grant("bus", path, "write", app)
+		w.roles[len(w.roles)-1].Rules[0].Resources = []string{"adminpaths"}
+	}
 	w.acls[readACL("User:CN=x", "shop.a")] = true
 	for _, operation := range []access.Operations{access.Delete, access.Alter} {
 		w.acls[access.Binding{Pattern: access.Pattern{Resource: access.Cluster, Name: access.ClusterName}, Principal: "User:CN=y", Host: "*", Operation: operation}] = true
@@ -187,7 +191,7 @@ func TestAnOwnerSeesAllAccessToItsNames(t *testing.T) {
 	for _, one := range w.states("shop", "").Access {
 		got = append(got, fmt.Sprint(one.Namespace, teamstatus.Bindings(one.ACLs)))
 	}
-	const want = "[User:CN=x may Read topic shop.a User:CN=y may Delete the cluster] bus[User:bus/app may Delete topics s*] reports[User:pay/app may Read topic shop.secret]"
+	const want = "[User:CN=x may Read topic shop.a User:CN=y may Delete the cluster] bus[User:bus/app may Delete topics s* User:bus/app may Write admin-paths /config/shop.*] reports[User:pay/app may Read topic shop.secret]"
 	if strings.Join(got, " ") != want {
 		t.Errorf("the owner sees %s", got)
 	}

@@ -184,3 +184,11 @@ func (a *API) Check(need access.Requirement) error {
 	}
 	return nil
 }
+
+// ReachesNames reports whether some administrative paths can read or change subjects or connectors.
+func ReachesNames(paths access.Pattern) bool {
+	return slices.ContainsFunc([]string{"/apis/registry/", "/contexts", "/config", "/subjects", "/schemas", "/connectors"}, func(prefix string) bool {
+		under := access.Pattern{Resource: AdminPath, Name: prefix, Prefixed: true}
+		return paths.Covers(under) || under.Covers(paths)
+	})
+}

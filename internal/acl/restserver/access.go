@@ -145,17 +145,10 @@ func (a *Access) Detour(principal string, resource access.Resource) string {
 		return ""
 	case resource == restapi.Connector && a.RunsConnectors(principal):
 		return "it can run a connector on this worker, and so read and change the config of every other one"
-	case a.Grants != nil && slices.ContainsFunc(a.Grants.AdminPaths(principal), reachesNames):
+	case a.Grants != nil && slices.ContainsFunc(a.Grants.AdminPaths(principal), restapi.ReachesNames):
 		return "its adminpaths include requests that reach " + a.API.Resources + " of any name"
 	}
 	return ""
-}
-
-// reachesNames reports whether a pattern has a path that reads or changes subjects or connectors.
-func reachesNames(paths access.Pattern) bool {
-	return slices.ContainsFunc([]string{nativeAPI, "/contexts", "/config", "/subjects", "/schemas", "/connectors"}, func(prefix string) bool {
-		return kafkaroles.Overlap(paths, access.Pattern{Resource: restapi.AdminPath, Name: prefix, Prefixed: true})
-	})
 }
 
 // RunsConnectors reports whether a principal may write some connector, and so act as the worker.

@@ -1,6 +1,7 @@
 package teamstatus
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -45,7 +46,7 @@ func ReadObjects(ctx context.Context, reader client.Reader, namespace string) (*
 			}
 			return nil
 		}, client.InNamespace(namespace)); err != nil {
-			return nil, fmt.Errorf("listing the %ss of namespace %s: %w", kind, namespace, err)
+			return nil, fmt.Errorf("listing the %ss of namespace %s: %w", kind, cmp.Or(namespace, "*"), err)
 		}
 	}
 	return objects, nil

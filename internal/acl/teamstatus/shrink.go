@@ -6,6 +6,9 @@ import (
 	"slices"
 )
 
+// grantsOverhead is the size of a Grants without ACLs.
+const grantsOverhead = 128
+
 // shrink makes an entry fit in size bytes. The namespace's own bindings come first, because only they
 // decide the exit code of its pipelines. Of what other namespaces add, the largest share is cut.
 func (c *Cluster) shrink(size int) {
@@ -22,7 +25,9 @@ func (c *Cluster) shrink(size int) {
 		}
 	}
 	c.Requests = fitRequests(whole.Requests, min(size/4, size-Size(c)))
-	if c.MoreRequests -= len(c.Requests); Size(c)+Size(whole.ACLs) <= size {
+	// Any namespace can add to the ACLs, so they leave some room for those on the owner's names.
+	reserved := min(Size(whole.Owned)+Size(whole.Access)+grantsOverhead*len(whole.Access), size/8)
+	if c.MoreRequests -= len(c.Requests); Size(c)+Size(whole.ACLs)+reserved <= size {
 		c.ACLs = whole.ACLs
 	}
 	if grants, fit := fitGrants(whole.Access, size-Size(c)-Size(whole.Owned)); fit {
@@ -58,12 +63,11 @@ func fitRequests(all []Request, room int) (kept []Request) {
 }
 
 func fitGrants(all []Grants, room int) (kept []Grants, fit bool) {
-	const overhead = 128 // of a Grants without ACLs
 	sizes := make([]int, len(all))
 	for i := range all {
 		sizes[i] = Size(all[i].ACLs)
 	}
-	if room -= overhead * len(all); room < 0 {
+	if room -= grantsOverhead * len(all); room < 0 {
 		return nil, false
 	}
 	share := fairShare(sizes, room)
