@@ -30,7 +30,8 @@ sed '/^metadata: {name: reports/,$d; s/shop/billing/g' clients.yaml | head -n -3
 kubectl rollout status -n billing deploy/checkout
 sluice acl status -n billing --wait`
 	// sharedWorker lets the bindings of both teams count on the example's worker.
-	sharedWorker = `kubectl get -n kafka authorizationpolicy connect-rest-api -o yaml | sed 's/\["shop"\]/["shop","billing"]/' | kubectl replace -f -`
+	sharedWorker = `api=$(kubectl get -n kafka authorizationpolicy connect-rest-api -o jsonpath='{.metadata.annotations.kafka\.sluice\.dev/rest-api}' | sed 's/\["shop"\]/["shop","billing"]/')
+kubectl annotate -n kafka authorizationpolicy connect-rest-api --overwrite "kafka.sluice.dev/rest-api=$api"`
 )
 
 // restRequest is a method and a URL.
