@@ -65,6 +65,8 @@ var webhookOnlyChanges = map[string][]string{
 		"k8szk-mounted/StatefulSet-zk service-links/disabled",
 		"k8szk/StatefulSet-zk hold-application/set",
 		"k8szk/StatefulSet-zk service-links/disabled",
+		"karapace/Deployment-schemas hold-application/set",
+		"karapace/Deployment-schemas service-links/disabled",
 		"koperator-kraft/Pod- hold-application/set",
 		"koperator-kraft/Pod- service-links/disabled",
 		"koperator/Pod- hold-application/set",
