@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 )
 
-// This file shows an owner all access to its names, whoever granted it.
+// This file shows an owner all access to its names, from any namespace.
 
 // Limits on the permissions that an owner sees from one namespace. That for other teams is lower, because
 // one with a wide delegation can add to the status of every owner.
