@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/acl/rbacsync"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
@@ -40,7 +41,7 @@ plain HTTP.`,
 			if err != nil {
 				return err
 			}
-			if options.Config, err = rbacsync.ParseConfig(read.Data); err != nil {
+			if options.Config, err = rolesconfig.Parse(read.Data); err != nil {
 				return fmt.Errorf("%s: %w", file, err)
 			}
 			options.Logger, options.Output = logger(a, format, level), a.Stdout

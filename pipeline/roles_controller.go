@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/links"
@@ -47,11 +48,12 @@ func (n *Network) addControllers(ctx context.Context) {
 		if member.server == nil || member.superseded() {
 			continue
 		}
-		config, runs := clientconfig.ReadController(ctx, n.pipeline.surroundings, member.Pod, member.Object.Namespace)
+		text, runs := rolesconfig.FileOf(ctx, n.pipeline.surroundings, member.Pod, member.Object.Namespace)
 		if !runs {
 			continue
 		}
 		n.hasController = true
+		config, _ := rolesconfig.Read(text)
 		if config == nil {
 			n.controllerLinks = append(n.controllerLinks, n.assumedLinks(ctx, member)...)
 			continue

@@ -11,9 +11,9 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
-	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/verdict"
@@ -164,7 +164,7 @@ func labelOf(s *inventory.RoleSource, c *live.Cluster) string {
 func foreignLabel(s *inventory.RoleSource, clusters []*live.Cluster) string {
 	for _, label := range s.Clusters() {
 		if !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return labelOf(s, c) == label }) &&
-			!slices.ContainsFunc(s.Managed, func(one clientconfig.ControllerCluster) bool { return one.Name == label }) {
+			!slices.ContainsFunc(s.Managed, func(one rolesconfig.Cluster) bool { return one.Name == label }) {
 			return label
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
@@ -128,7 +129,7 @@ func (w *aclWriter) text(bindings []access.Binding) (text string, rest []access.
 	}
 	switch w.form {
 	case asRoles:
-		return access.Roles(bindings, namespace, cmp.Or(w.TrustDomain, inventory.DefaultTrustDomain)), nil
+		return access.Roles(bindings, namespace, cmp.Or(w.TrustDomain, rolesconfig.DefaultTrustDomain)), nil
 	case asKafkaUsers:
 		return access.KafkaUsers(bindings, namespace, name)
 	case asCommands:

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/learn"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
@@ -63,7 +63,7 @@ Exit codes:
 	flags.StringArrayVar(&l.prefixes, "prefix", nil, "grant a prefix instead of the names that start with it: `TYPE:PREFIX` (repeatable)")
 	flags.BoolVar(&l.options.Denied, "include-denied", false, "also grant requests that were denied for lack of an ACL")
 	flags.BoolVar(&l.options.Lookups, "include-lookups", false, "also grant Describe on topics seen only in Metadata")
-	flags.StringVar(&l.TrustDomain, "trust-domain", inventory.DefaultTrustDomain, "mesh trust `DOMAIN` whose principals become service accounts in Roles")
+	flags.StringVar(&l.TrustDomain, "trust-domain", rolesconfig.DefaultTrustDomain, "mesh trust `DOMAIN` whose principals become service accounts in Roles")
 	fileFlags(a, command, false)
 	l.formFlag(command, asRoles, asList, asCommands, asKafkaUsers)
 	return command

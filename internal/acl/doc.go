@@ -10,6 +10,7 @@
 // inventory combines those of one Kafka cluster, for can-i and the other commands.
 // aclsync plans and applies the changes, both for sluice acl apply and for the controller in rbacsync,
 // which publishes its state through rbacstatus, and that of each namespace through teamstatus.
+// rolesconfig is that controller's config, which the CLI and the rules read too.
 // restapi compiles Roles into the AuthorizationPolicy of Kafka Connect or a schema registry, and
 // restserver finds those servers and decides what protects them. components derives their own ACLs.
 // flow lays out who writes and reads each topic.

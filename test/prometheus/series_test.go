@@ -20,6 +20,7 @@ import (
 
 	"github.com/sluice-dev/sluice/certs"
 	"github.com/sluice-dev/sluice/internal/acl/rbacsync"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/webhook"
 )
 
@@ -82,7 +83,7 @@ func series(t *testing.T) []labels.Labels {
 	for _, collector := range counted(t) {
 		registry.MustRegister(collector)
 	}
-	registry.MustRegister(rbacsync.NewMetrics(rbacsync.Cluster{Name: "kafka"}, rbacsync.Cluster{Name: "ledger"}))
+	registry.MustRegister(rbacsync.NewMetrics(rolesconfig.Cluster{Name: "kafka"}, rolesconfig.Cluster{Name: "ledger"}))
 	families, err := registry.Gather()
 	if err != nil {
 		t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/model/topology"
@@ -17,7 +18,8 @@ import (
 
 // NoteController records the Kafka clusters of a pod that runs the controller. Services must be set.
 func (inv *Inventory) NoteController(ctx context.Context, pod *document.Node, namespace string) {
-	config, _ := clientconfig.ReadController(ctx, inv.Services, pod, namespace)
+	text, _ := rolesconfig.FileOf(ctx, inv.Services, pod, namespace)
+	config, _ := rolesconfig.Read(text)
 	if config == nil {
 		return
 	}
@@ -26,7 +28,7 @@ func (inv *Inventory) NoteController(ctx context.Context, pod *document.Node, na
 	}
 }
 
-func (s *RoleSource) manage(cluster clientconfig.ControllerCluster) {
+func (s *RoleSource) manage(cluster rolesconfig.Cluster) {
 	if !slices.Contains(s.Managed, cluster) {
 		s.Managed = append(s.Managed, cluster)
 	}
@@ -35,12 +37,12 @@ func (s *RoleSource) manage(cluster clientconfig.ControllerCluster) {
 	}
 }
 
-func (s *RoleSource) managedIn(namespace string) []clientconfig.ControllerCluster {
-	return slices.DeleteFunc(slices.Clone(s.Managed), func(one clientconfig.ControllerCluster) bool { return one.Namespace != namespace })
+func (s *RoleSource) managedIn(namespace string) []rolesconfig.Cluster {
+	return slices.DeleteFunc(slices.Clone(s.Managed), func(one rolesconfig.Cluster) bool { return one.Namespace != namespace })
 }
 
 // brokersOf returns the brokers that the controller writes to for a cluster.
-func (inv *Inventory) brokersOf(cluster clientconfig.ControllerCluster) (all []*BrokerConfig) {
+func (inv *Inventory) brokersOf(cluster rolesconfig.Cluster) (all []*BrokerConfig) {
 	if cluster.Bootstrap == "" {
 		return slices.DeleteFunc(slices.Clone(inv.Brokers), func(one *BrokerConfig) bool { return one.Cluster.Namespace != cluster.Namespace })
 	}
@@ -61,7 +63,7 @@ func (sel *Selection) calledByController(inv *Inventory) (names []pods.ClusterNa
 	}
 	managed := inv.Roles.managedIn(namespace)
 	if len(managed) == 0 {
-		managed = []clientconfig.ControllerCluster{{Namespace: namespace, Name: namespace}}
+		managed = []rolesconfig.Cluster{{Namespace: namespace, Name: namespace}}
 	}
 	for _, cluster := range managed {
 		// If the brokers are hidden, only their Service shows their own name.
@@ -79,11 +81,11 @@ func (sel *Selection) calledByController(inv *Inventory) (names []pods.ClusterNa
 func (sel *Selection) labelValue(inv *Inventory, namespace, name string) string {
 	_, chosen := sel.Clusters(inv)
 	managed := inv.Roles.managedIn(namespace)
-	if slices.ContainsFunc(managed, func(one clientconfig.ControllerCluster) bool { return one.Name == name }) {
+	if slices.ContainsFunc(managed, func(one rolesconfig.Cluster) bool { return one.Name == name }) {
 		return name
 	}
 	if len(managed) > 1 {
-		managed = slices.DeleteFunc(managed, func(one clientconfig.ControllerCluster) bool {
+		managed = slices.DeleteFunc(managed, func(one rolesconfig.Cluster) bool {
 			return !slices.ContainsFunc(inv.brokersOf(one), func(brokers *BrokerConfig) bool { return slices.Contains(chosen, brokers) })
 		})
 	}

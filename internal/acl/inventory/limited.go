@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
@@ -39,7 +40,7 @@ func (inv *Inventory) Limit(limited *Limits) {
 	for i := range limited.Status.Clusters {
 		c := &limited.Status.Clusters[i]
 		if !knowsController {
-			inv.Roles.manage(clientconfig.ControllerCluster{Name: c.Name, Namespace: c.Namespace, Bootstrap: strings.Join(c.Addresses, ","), Identity: string(c.Identity)})
+			inv.Roles.manage(rolesconfig.Cluster{Name: c.Name, Namespace: c.Namespace, Bootstrap: strings.Join(c.Addresses, ","), Identity: c.Identity})
 		}
 		if !slices.ContainsFunc(visible, func(one *BrokerConfig) bool { return one.Cluster.Namespace == c.Namespace }) {
 			inv.addReported(c)

@@ -9,9 +9,9 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 )
 
 // This file works out under which principals Roles grant to service accounts.
@@ -36,11 +36,11 @@ func (sel *Selection) OfferedIdentity(inv *Inventory, namespace string) satoken.
 // one. inferred is true for the last.
 func (sel *Selection) identity(inv *Inventory, target kafkaroles.Target) (names satoken.Identity, inferred bool) {
 	managed := inv.Roles.managedIn(target.Namespace)
-	switch at := slices.IndexFunc(managed, func(one clientconfig.ControllerCluster) bool { return one.Name == target.Name }); {
+	switch at := slices.IndexFunc(managed, func(one rolesconfig.Cluster) bool { return one.Name == target.Name }); {
 	case sel.Identity != "":
 		return sel.Identity, false
 	case at >= 0:
-		return satoken.Identity(managed[at].Identity), false
+		return managed[at].Identity, false
 	default:
 		return sel.OfferedIdentity(inv, target.Namespace), true
 	}
@@ -85,6 +85,6 @@ func (sel *Selection) AccountNaming(all *Set, kafkaNamespace string) (func(names
 		return naming, nil
 	}
 	return func(namespace, name string) string {
-		return "User:" + identity.ID{TrustDomain: cmp.Or(sel.TrustDomain, DefaultTrustDomain), Namespace: namespace, Account: name}.String()
+		return "User:" + identity.ID{TrustDomain: cmp.Or(sel.TrustDomain, rolesconfig.DefaultTrustDomain), Namespace: namespace, Account: name}.String()
 	}, nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/links"
 )
 
@@ -70,7 +71,7 @@ func RolesOn(inv *Inventory, cluster string, server *restserver.Server, api *res
 // only the Roles do.
 func (sel *Selection) Access(ctx context.Context, all *Set, resource access.Resource, server *restserver.Server) (*restserver.Access, error) {
 	inv := all.Inventory
-	a := restserver.NewAccess(ctx, server, resource, cmp.Or(sel.TrustDomain, DefaultTrustDomain), inv.Roles.Live)
+	a := restserver.NewAccess(ctx, server, resource, cmp.Or(sel.TrustDomain, rolesconfig.DefaultTrustDomain), inv.Roles.Live)
 	switch {
 	case inv.Limited != nil:
 		a.Hidden = fmt.Errorf("the grants of other namespaces are hidden; %s", inv.Limited.Missing)

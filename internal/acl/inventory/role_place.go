@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
-	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -114,7 +114,7 @@ func (sel *Selection) label(all *Set, p *RolePlace, brokers []*BrokerConfig, nam
 	switch {
 	case sel.ClusterLabel != "":
 		p.Cluster = sel.ClusterLabel
-	case len(managed) > 0 && !slices.ContainsFunc(managed, func(one clientconfig.ControllerCluster) bool { return one.Name == p.target.Name }):
+	case len(managed) > 0 && !slices.ContainsFunc(managed, func(one rolesconfig.Cluster) bool { return one.Name == p.target.Name }):
 		return fmt.Errorf("the controller manages several Kafka clusters in namespace %s; select one with --cluster %[1]s/NAME, where NAME is as in rbacSync.clusters", home)
 	case len(managed) > 0:
 		if len(managed) > 1 || delegated || p.Namespace != home && len(inv.Roles.Managed) > 1 {

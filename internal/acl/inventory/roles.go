@@ -9,11 +9,8 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
-	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 )
-
-// DefaultTrustDomain is Istio's default.
-const DefaultTrustDomain = "cluster.local"
 
 // RoleSource holds the Roles and RoleBindings of an inventory.
 type RoleSource struct {
@@ -21,7 +18,7 @@ type RoleSource struct {
 	// KafkaNamespaces lists the Kafka namespaces of the controller, according to the settings.
 	KafkaNamespaces []string
 	// Managed lists the Kafka clusters in the controller's config, if that is in the input.
-	Managed []clientconfig.ControllerCluster
+	Managed []rolesconfig.Cluster
 	// Live is true if the objects come from the Kubernetes cluster. Unread is set if that failed.
 	Live   bool
 	Unread []error

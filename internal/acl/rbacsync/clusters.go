@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 )
 
 // fit ranks how well an object suits a Kafka cluster.
@@ -35,11 +36,11 @@ func assign(results map[string]*kafkaroles.Result) {
 }
 
 // compareWith resolves the objects for the other Kafka clusters too, and notes which of them each is for.
-func (s *state) compareWith(objects *kafkaroles.Objects, own string, config *Config, trustDomain string) {
-	others := slices.DeleteFunc(slices.Clone(config.Clusters), func(c Cluster) bool { return c.Name == own })
+func (s *state) compareWith(objects *kafkaroles.Objects, own string, config *rolesconfig.Config, trustDomain string) {
+	others := slices.DeleteFunc(slices.Clone(config.Clusters), func(c rolesconfig.Cluster) bool { return c.Name == own })
 	results := map[string]*kafkaroles.Result{own: s.Result}
 	for _, other := range others {
-		results[other.Name] = objects.Resolve(config.target(other, trustDomain))
+		results[other.Name] = objects.Resolve(config.Target(other, other.MeshNaming(trustDomain)))
 	}
 	assign(results)
 	s.alsoFor = map[*kafkaroles.Object][]string{}

@@ -4,6 +4,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 )
 
 // Metrics is a prometheus.Collector for the controller. Only the leader's series change.
@@ -14,7 +15,7 @@ type Metrics struct {
 }
 
 // NewMetrics returns zeroed metrics for the clusters. The caller must register them.
-func NewMetrics(clusters ...Cluster) *Metrics {
+func NewMetrics(clusters ...rolesconfig.Cluster) *Metrics {
 	m := &Metrics{
 		lastSuccess: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "sluice_rbac_sync_last_success_timestamp_seconds",

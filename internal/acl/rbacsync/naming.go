@@ -14,12 +14,9 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 )
-
-const defaultTrustDomain = "cluster.local"
 
 // trustDomain returns the configured trust domain, or else that of the mesh config. known is
 // false if there is neither, as with Istio revisions.
@@ -38,23 +35,7 @@ func (r *reconciler) trustDomain(ctx context.Context) (domain string, known bool
 	if err != nil && !apierrors.IsNotFound(err) {
 		return "", false, fmt.Errorf("reading the trust domain from ConfigMap %s/istio: %w; or set settings.identity.trustDomain", r.options.RootNamespace, err)
 	}
-	return cmp.Or(mesh.TrustDomain, defaultTrustDomain), err == nil, nil
-}
-
-// meshNaming returns the function that gives a service account's principal under mesh identity.
-func (c *Cluster) meshNaming(trustDomain string) func(namespace, name string) string {
-	return func(namespace, name string) string {
-		return "User:" + identity.ID{TrustDomain: trustDomain, Namespace: namespace, Account: name}.Name(c.PrincipalName)
-	}
-}
-
-func (c *Config) target(cluster Cluster, trustDomain string) kafkaroles.Target {
-	target := kafkaroles.Target{Namespace: cluster.Namespace, Name: cluster.Name}
-	target.Account, target.Also = cluster.Identity.Naming(cluster.meshNaming(trustDomain))
-	for _, each := range c.Clusters {
-		target.Names = append(target.Names, each.Name)
-	}
-	return target
+	return cmp.Or(mesh.TrustDomain, rolesconfig.DefaultTrustDomain), err == nil, nil
 }
 
 // checkNaming fails if the brokers may name service accounts differently than the controller does.
@@ -108,7 +89,7 @@ func (r *reconciler) usesIdentityPorts() bool {
 // the trust domain, which may be the right one.
 func (r *reconciler) keepOtherDomains(s *state) {
 	const domain, word = "\x00", "\x01"
-	format := regexp.QuoteMeta(r.cluster.meshNaming(domain)(word, word))
+	format := regexp.QuoteMeta(r.cluster.MeshNaming(domain)(word, word))
 	account := regexp.MustCompile("^" + strings.NewReplacer(domain, "([^/]+)", word, ".+").Replace(format) + "$")
 	for _, b := range s.current {
 		at := account.FindStringSubmatchIndex(b.Principal)
@@ -116,7 +97,7 @@ func (r *reconciler) keepOtherDomains(s *state) {
 			continue
 		}
 		guess := b
-		if guess.Principal = b.Principal[:at[2]] + defaultTrustDomain + b.Principal[at[3]:]; s.declared[guess] {
+		if guess.Principal = b.Principal[:at[2]] + rolesconfig.DefaultTrustDomain + b.Principal[at[3]:]; s.declared[guess] {
 			s.declared[b] = true
 		}
 	}

@@ -19,13 +19,14 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // restPolicy keeps the rules of one AuthorizationPolicy in line with the Roles. It changes no other field,
 // so the server's owner decides which pods the policy selects, and when shadow mode ends.
 type restPolicy struct {
-	RESTPolicy
+	rolesconfig.RESTPolicy
 	// written holds the permissions behind the rules, with the bindings that last declared them. It is nil
 	// until the first write. due holds the times at which those that are no longer declared are removed.
 	written map[access.Binding][]*kafkaroles.Object
@@ -41,7 +42,7 @@ type restPolicy struct {
 
 type restPolicies []*restPolicy
 
-func newRESTPolicies(config *Config, cluster string) (all restPolicies) {
+func newRESTPolicies(config *rolesconfig.Config, cluster string) (all restPolicies) {
 	for _, one := range config.RESTPolicies {
 		if one.Cluster == cluster {
 			all = append(all, &restPolicy{RESTPolicy: one})
@@ -80,7 +81,7 @@ func (r *reconciler) syncPolicy(ctx context.Context, p *restPolicy, objects *kaf
 	if err != nil {
 		return err
 	}
-	due := p.removalTimes(r.listed.Add(r.options.removalDelay))
+	due := p.removalTimes(r.listed.Add(r.options.Delay))
 	held := slices.DeleteFunc(slices.Collect(maps.Keys(due)), func(b access.Binding) bool { return !r.listed.Before(due[b]) || !p.policy.Takes(b) })
 	if p.result = objects.ResolveREST(target, &p.policy.API, kafkaroles.Stored{Policy: p.policy, Held: held}); r.options.Shadow {
 		return nil

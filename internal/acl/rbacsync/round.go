@@ -18,6 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
@@ -37,7 +38,7 @@ type admin interface {
 // reconciler keeps the ACLs of one Kafka cluster in line with the Roles.
 type reconciler struct {
 	options *Options
-	cluster Cluster
+	cluster rolesconfig.Cluster
 	// reader is not cached.
 	reader client.Reader
 	// writer only patches the policies.
@@ -141,7 +142,7 @@ func (r *reconciler) round(ctx context.Context) (next time.Time, err error) {
 	if len(s.plan.Backlog) > 0 {
 		return time.Now().Add(firstRetry), nil
 	}
-	return r.removals.next(s.plan.Waiting, r.policies.next(time.Now().Add(r.options.interval))), nil
+	return r.removals.next(s.plan.Waiting, r.policies.next(time.Now().Add(r.options.Period))), nil
 }
 
 // finish records the result of a round. complete is false if due changes are left for the next.
@@ -214,9 +215,9 @@ func (r *reconciler) declared(ctx context.Context) (*state, error) {
 	if err != nil {
 		return nil, err
 	}
-	target := r.options.target(r.cluster, trustDomain)
+	target := r.options.Target(r.cluster, r.cluster.MeshNaming(trustDomain))
 	account := target.Account
-	s := &state{bindings: objects.Bindings, self: r.cluster.meshNaming(trustDomain)(r.options.Namespace, r.options.Account), guessed: map[string]bool{}}
+	s := &state{bindings: objects.Bindings, self: r.cluster.MeshNaming(trustDomain)(r.options.Namespace, r.options.Account), guessed: map[string]bool{}}
 	if r.cluster.TokenFile != "" {
 		s.self = satoken.Principal(r.options.Namespace, r.options.Account)
 	}
@@ -278,7 +279,7 @@ func (r *reconciler) apply(ctx context.Context, s *state) (err error) {
 
 func (r *reconciler) planOptions(s *state) aclsync.Options {
 	if !r.listed.Before(r.retryRejected) {
-		r.rejected, r.retryRejected = map[access.Binding]error{}, r.listed.Add(r.options.interval)
+		r.rejected, r.retryRejected = map[access.Binding]error{}, r.listed.Add(r.options.Period)
 	}
 	options := aclsync.Options{
 		Owner: r.owner, Prune: true, Adopt: r.options.Adopt, AllowClosing: r.options.AllowClosing, AllowOpening: r.options.AllowOpening,
@@ -292,7 +293,7 @@ func (r *reconciler) planOptions(s *state) aclsync.Options {
 	}
 	if !r.options.Shadow {
 		// Both times are that of the list, so a removal needs a list that started after the whole delay.
-		r.removals.schedule(s, &r.ledger, r.listed.Add(r.options.removalDelay))
+		r.removals.schedule(s, &r.ledger, r.listed.Add(r.options.Delay))
 		options.Due, options.MaxRemovals = r.removals.dueAt(r.listed), maxRemovals
 	}
 	return options

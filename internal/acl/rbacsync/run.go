@@ -85,7 +85,7 @@ func Run(ctx context.Context, options *Options) error {
 
 func setUp(m manager.Manager, options *Options, metrics *Metrics) error {
 	events := newEventWriter(m.GetClient(), options)
-	status := rbacstatus.NewWriter(m.GetClient(), m.GetAPIReader(), options.Namespace, options.Name, options.Shadow, options.interval, options.Logger)
+	status := rbacstatus.NewWriter(m.GetClient(), m.GetAPIReader(), options.Namespace, options.Name, options.Shadow, options.Period, options.Logger)
 	var named []teamstatus.Cluster
 	for _, cluster := range options.Clusters {
 		named = append(named, teamstatus.Cluster{Name: cluster.Name, Namespace: cluster.Namespace})

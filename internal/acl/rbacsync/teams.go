@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 )
 
@@ -127,11 +128,11 @@ func (r *reconciler) countRevoking(s *state, t *teams) {
 func isForREST(d kafkaroles.Delegation) bool { return slices.Contains(restapi.Resources, d.Resource) }
 
 // addNamespaces adds those that have or get Kafka access on any cluster.
-func (t *teams) addNamespaces(bindings []*kafkaroles.Binding, clusters []Cluster) {
+func (t *teams) addNamespaces(bindings []*kafkaroles.Binding, clusters []rolesconfig.Cluster) {
 	named := map[string]int{}
 	for _, binding := range bindings {
 		t.of(binding.Namespace)
-		trusted := slices.ContainsFunc(clusters, func(c Cluster) bool { return c.Namespace == binding.Namespace })
+		trusted := slices.ContainsFunc(clusters, func(c rolesconfig.Cluster) bool { return c.Namespace == binding.Namespace })
 		for _, subject := range binding.Subjects {
 			if namespace, _, ok := subject.Account(); ok && t.entries[namespace] == nil && (trusted || named[binding.Namespace] < maxGrantees) {
 				named[binding.Namespace]++

@@ -165,7 +165,7 @@ func TestARevocationIsOnlyDoneOnceKafkaWasRead(t *testing.T) {
 				t.Errorf("%s: %s is told that Kafka has none of %v", name, namespace, w.acls)
 			}
 		}
-		w.down, w.r.options.Shadow, w.r.options.removalDelay, w.r.removals = false, false, 0, removals{}
+		w.down, w.r.options.Shadow, w.r.options.Delay, w.r.removals = false, false, 0, removals{}
 		w.r.kafka = w
 		if _, _ = w.r.round(t.Context()); !w.complete("shop") || !w.complete("bus") || len(w.acls) > 0 {
 			t.Errorf("%s: the revocation does not end: %v", name, w.acls)

@@ -22,6 +22,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/kafka"
 )
@@ -58,7 +59,7 @@ func newWorld(t *testing.T, config string) *world {
 	if !strings.Contains(config, "removalDelay") {
 		config = "removalDelay: 0s, " + config
 	}
-	parsed, err := ParseConfig([]byte("{trustDomain: td, owner: o, identityPorts: [9092], clusters: [{namespace: bus, principalName: '{namespace}/{service-account}'}, {namespace: bus2}], " + config + "}"))
+	parsed, err := rolesconfig.Parse([]byte("{trustDomain: td, owner: o, identityPorts: [9092], clusters: [{namespace: bus, principalName: '{namespace}/{service-account}'}, {namespace: bus2}], " + config + "}"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -32,7 +33,7 @@ const (
 type controller struct {
 	*running
 	// config is nil if it cannot be read.
-	config *clientconfig.Controller
+	config *rolesconfig.Config
 }
 
 func (c *checker) checkController(ctx context.Context, installation client.ObjectKey) {
@@ -42,7 +43,7 @@ func (c *checker) checkController(ctx context.Context, installation client.Objec
 	}
 	var file corev1.ConfigMap
 	if c.reader.Get(ctx, r.key, &file) == nil {
-		r.config = clientconfig.ParseController(file.Data[clientconfig.ControllerConfigKey])
+		r.config, _ = rolesconfig.Read(file.Data[clientconfig.ControllerConfigKey]) // the pods fail on an invalid one
 	}
 	c.addPodFailures(ControllerFails, r.running)
 	var status *rbacstatus.Status

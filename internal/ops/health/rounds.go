@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/mesh"
@@ -37,14 +38,14 @@ func (c *checker) checkClusters(ctx context.Context, r *controller, status *rbac
 	if rollingOut {
 		c.starting("the rollout of Deployment %s is not complete, so its status may be that of an old pod", r.key)
 	}
-	var configured []clientconfig.ControllerCluster
+	var configured []rolesconfig.Cluster
 	if r.config != nil && !rollingOut {
 		configured = slices.Clone(r.config.Clusters)
 	}
 	for i := range status.Clusters {
 		entry := &status.Clusters[i]
 		external := false
-		if at := slices.IndexFunc(configured, func(one clientconfig.ControllerCluster) bool { return one.Name == entry.Name }); at >= 0 {
+		if at := slices.IndexFunc(configured, func(one rolesconfig.Cluster) bool { return one.Name == entry.Name }); at >= 0 {
 			external = isExternal(configured[at], r.key.Namespace)
 			configured = slices.Delete(configured, at, at+1)
 		}
@@ -117,7 +118,7 @@ func (c *checker) checkDifference(entry *rbacstatus.Entry, shadow bool) {
 }
 
 // isExternal reports whether a cluster's bootstrap addresses lie outside its namespace, whose pods then show nothing.
-func isExternal(cluster clientconfig.ControllerCluster, from string) bool {
+func isExternal(cluster rolesconfig.Cluster, from string) bool {
 	addresses, _ := clientconfig.Parse(cluster.Bootstrap, clientconfig.KafkaPort)
 	return cluster.Bootstrap != "" && !slices.ContainsFunc(addresses, func(to clientconfig.Address) bool {
 		return slices.ContainsFunc(mesh.Meanings(to.Host, from), func(host mesh.Host) bool { return host.Namespace == cluster.Namespace })

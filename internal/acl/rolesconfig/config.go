@@ -1,13 +1,11 @@
-// Package rbacsync is the controller that reconciles Roles and RoleBindings into Kafka's own ACLs.
-// Kafka keeps enforcing those while the controller is down.
-package rbacsync
+// Package rolesconfig is the config file of the Roles controller. The controller, the CLI and the rules
+// all derive from it which Roles count on a Kafka cluster, and under which principals.
+package rolesconfig
 
 import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
-	"log/slog"
 	"slices"
 	"strings"
 	"time"
@@ -16,23 +14,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
-	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 )
-
-// Options configures the controller.
-type Options struct {
-	Config
-	// Kubernetes selects the cluster with the Roles.
-	Kubernetes kube.Cluster
-	// Namespace holds the Lease, and Name is its name. Account is the controller's service account.
-	Namespace, Name, Account string
-	// MetricsListen and HealthListen are addresses. Empty disables the endpoint.
-	MetricsListen, HealthListen string
-	Logger                      *slog.Logger
-	// Output receives the audit log.
-	Output io.Writer
-}
 
 // Config is the content of the controller's config file, which the chart writes from its values.
 type Config struct {
@@ -58,7 +41,9 @@ type Config struct {
 	// IdentityPorts are the ports on which to look for a cluster without Bootstrap.
 	IdentityPorts []int `json:"identityPorts"`
 
-	interval, removalDelay time.Duration
+	// Period and Delay are Interval and RemovalDelay with their defaults.
+	Period time.Duration `json:"-"`
+	Delay  time.Duration `json:"-"`
 }
 
 // Cluster is a Kafka cluster whose ACLs follow Roles.
@@ -93,16 +78,32 @@ func (p RESTPolicy) String() string { return "AuthorizationPolicy " + p.Namespac
 // maxInterval is half the age at which the alert on stale ACLs fires.
 const maxInterval = 5 * time.Minute
 
-// ParseConfig reads a config file and fills in its defaults.
-func ParseConfig(text []byte) (c Config, err error) {
+// Parse reads a config file and fills in its defaults.
+func Parse(text []byte) (c Config, err error) {
 	if err := yaml.UnmarshalStrict(text, &c); err != nil {
 		return c, err
 	}
+	err = c.complete()
+	return c, err
+}
+
+// Read is like Parse for the file of a controller of any release, so it ignores unknown keys. It returns nil
+// if the text is not such a file, and an error with the config if the controller rejects that.
+func Read(text string) (*Config, error) {
+	c := &Config{}
+	if recognized := yaml.Unmarshal([]byte(text), c) == nil && len(c.Clusters) > 0; !recognized {
+		return nil, nil
+	}
+	return c, c.complete()
+}
+
+// complete fills in the defaults, and validates the result.
+func (c *Config) complete() (err error) {
 	var problems []error
-	if c.interval, err = time.ParseDuration(cmp.Or(c.Interval, "1m")); err != nil || c.interval < time.Second || c.interval > maxInterval {
+	if c.Period, err = time.ParseDuration(cmp.Or(c.Interval, "1m")); err != nil || c.Period < time.Second || c.Period > maxInterval {
 		problems = append(problems, fmt.Errorf("interval %q is not a duration from 1s to 5m", c.Interval))
 	}
-	if c.removalDelay, err = time.ParseDuration(cmp.Or(c.RemovalDelay, "10s")); err != nil || c.removalDelay < 0 || c.removalDelay > maxInterval {
+	if c.Delay, err = time.ParseDuration(cmp.Or(c.RemovalDelay, "10s")); err != nil || c.Delay < 0 || c.Delay > maxInterval {
 		problems = append(problems, fmt.Errorf("removalDelay %q is not a duration from 0s to 5m", c.RemovalDelay))
 	}
 	if c.Owner != "" {
@@ -131,7 +132,7 @@ func ParseConfig(text []byte) (c Config, err error) {
 		}
 		names[cluster.Name] = true
 	}
-	return c, errors.Join(append(problems, c.checkPolicies(names))...)
+	return errors.Join(append(problems, c.checkPolicies(names))...)
 }
 
 // checkPolicies fills in the cluster of each policy. clusters holds the valid names.
