@@ -188,6 +188,19 @@ linters:
           deny:
             - { pkg: github.com/sluice-dev/sluice/cli, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/internal/cli, desc: a later layer }
+        # Only code that reads or writes an operator's own fields may import its model. Do not add packages:
+        # put the question on operator.Operator or operated.Model.
+        strimzi:
+          files:
+            - "!$test"
+            - "!${config-path}/{facts/objects,facts/pods,mutators,operators}/*.go"
+            - "!${config-path}/internal/{model/operator,network/entrypoint,network/operatornet}/*.go"
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/internal/model/strimzi, desc: ask internal/model/operator }
+        koperator:
+          files: ["!$test", "!${config-path}/{internal/model/operator,internal/rules/koperatorfacts,mutators}/*.go"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/internal/model/koperator, desc: ask internal/model/operator }
         libraries:
           files: ["!$test"]
           deny:

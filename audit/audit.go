@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/model/drift"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
 	"github.com/sluice-dev/sluice/internal/network/unwatched"
 	"github.com/sluice-dev/sluice/internal/rules/restfacts"
@@ -116,6 +117,8 @@ type Pod struct {
 	Identity *Identity `json:"identity,omitempty"`
 
 	labels map[string]string
+	// parent names the operator's resource that the pod belongs to.
+	parent string
 	member member
 }
 
@@ -166,6 +169,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		pod := Pod{
 			Object: w.Object, Owner: owner(root), Runs: runs(w), Mesh: runningMode(ctx, w, state), Sidecar: string(w.Sidecar.Kind),
 			Summary: root.At("metadata", "annotations", mutators.SummaryAnnotation).Text(), Problems: []Problem{}, Findings: result.Verdict.Findings, labels: surroundings.Labels(root.At("metadata", "labels")), member: memberOf(ctx, w, state),
+			parent: operator.ParentOf(root).Name,
 		}
 		if pod.Findings == nil {
 			pod.Findings = []verdict.Finding{}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/unwatched"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
@@ -108,7 +108,7 @@ func (in *networkInputs) build(ctx context.Context) (*pipeline.Network, error) {
 }
 
 // resourceKinds are the resources that describe clients, servers and users.
-var resourceKinds = []surroundings.Kind{
+var resourceKinds = slices.Concat([]surroundings.Kind{
 	surroundings.StrimziKafka, surroundings.KoperatorCluster, surroundings.StrimziUser, surroundings.ScaledObject, surroundings.ScaledJob,
-	surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge, strimzi.ConnectorKind, {Group: "dapr.io", Name: "Component"},
-}
+	surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge,
+}, operator.Connectors, []surroundings.Kind{{Group: "dapr.io", Name: "Component"}})

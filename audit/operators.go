@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,9 +13,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/internal/model/koperator"
 	"github.com/sluice-dev/sluice/internal/model/operator"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
@@ -73,7 +70,7 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 		}
 		resources = append(resources, slices.DeleteFunc(found, func(one surroundings.Object) bool { return !c.covers(workload.Identify(one.Root).Namespace) })...)
 	}
-	if slices.ContainsFunc(resources, func(one surroundings.Object) bool { return strimzi.ManagesACLs(one.Root) }) {
+	if slices.ContainsFunc(resources, func(one surroundings.Object) bool { return operator.ManagesACLs(one.Root) }) {
 		r.checkUsers(ctx, c)
 	}
 	review := pipeline.New(s, surroundings.With(c.operatorState(ctx, s, resources), slices.Concat(managers, resources)...))
@@ -110,8 +107,11 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 func (c *Cluster) operatorState(ctx context.Context, s settings.Settings, resources []surroundings.Object) surroundings.Surroundings {
 	state := c.state(s)
 	if !slices.ContainsFunc(resources, func(one surroundings.Object) bool {
-		return surroundings.KindOf(one.Root) == surroundings.StrimziKafka &&
-			strimzi.ReadInternalSecurity(ctx, one.Root, workload.Identify(one.Root).Namespace, state).Authenticated != mesh.Yes
+		if surroundings.KindOf(one.Root) != surroundings.StrimziKafka {
+			return false
+		}
+		ports, _ := operator.Describe(ctx, one, "", state).Unguarded()
+		return len(ports) > 0
 	}) {
 		return state
 	}
@@ -160,7 +160,7 @@ func (r *Report) podsReport(resource verdict.Object, rule string) bool {
 		return true
 	}
 	return slices.ContainsFunc(r.Pods, func(pod Pod) bool {
-		return pod.Object.Namespace == resource.Namespace && cmp.Or(pod.labels[strimzi.ClusterLabel], pod.labels[koperator.ClusterLabel]) == resource.Name &&
+		return pod.Object.Namespace == resource.Namespace && pod.parent == resource.Name &&
 			slices.ContainsFunc(pod.Findings, func(finding verdict.Finding) bool { return finding.Rule == rule })
 	})
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/operator"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -216,13 +215,11 @@ func (s *generator) serves() bool { return s.runs(catalogue.Role.Serves) }
 func (s *generator) applicable() bool {
 	w, root := s.workload, s.workload.Root
 	operated := slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Owner != nil })
-	switch {
+	switch parent := operator.ParentOf(w.Pod); {
 	case !s.serves():
 		s.omit(verdict.CompanionNoServer, root, "skipped: the pods do not run brokers, controllers or ZooKeeper")
-	case operated && strimzi.ClusterOf(w.Pod) != "":
-		s.omit(verdict.CompanionOperator, root, "skipped: Strimzi creates these pods; pass the Kafka resource %s and its KafkaNodePools instead", strimzi.ClusterOf(w.Pod))
-	case operated && operator.ClusterOf(w.Pod) != "":
-		s.omit(verdict.CompanionOperator, root, "skipped: Koperator creates these pods; pass the KafkaCluster %s instead", operator.ClusterOf(w.Pod))
+	case operated && parent.Name != "":
+		s.omit(verdict.CompanionOperator, root, "skipped: %s creates these pods; pass %s instead", parent.Product, fmt.Sprintf(parent.Inputs, parent.Name))
 	case operated:
 		s.omit(verdict.CompanionOperator, root, "skipped: an operator manages these pods and their companion objects")
 	case workload.ControllerOf(root) != nil:

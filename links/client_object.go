@@ -2,10 +2,11 @@ package links
 
 import (
 	"context"
+	"slices"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -15,10 +16,10 @@ import (
 func NewObjectClient(ctx context.Context, end *End, state surroundings.Surroundings) *Client {
 	root := end.In.Root
 	reader := clientconfig.NewReader(state, end.In, end.Object.Namespace)
-	switch surroundings.KindOf(root) {
-	case surroundings.ConfigMapKind:
+	switch kind := surroundings.KindOf(root); {
+	case kind == surroundings.ConfigMapKind:
 		reader.ReadData(root.Get("data"))
-	case strimzi.ConnectorKind: // despite the kind, a plain "hosts" or "connection.url" is another system's
+	case slices.Contains(operator.Connectors, kind): // despite the kind, a plain "hosts" or "connection.url" is another system's
 		reader.ReadFields("", root.At("spec", "config"))
 	default:
 		templates := workload.EmbeddedPods(root)
@@ -30,7 +31,7 @@ func NewObjectClient(ctx context.Context, end *End, state surroundings.Surroundi
 		if clientconfig.NamesKafka(end.Object.Kind) || clientconfig.NamesKafka(root.At("spec", "type").Text()) {
 			prefix = "kafka"
 		}
-		if surroundings.KindOf(root) != surroundings.ScaledJob { // KEDA's operator connects to the addresses in its triggers
+		if kind != surroundings.ScaledJob { // KEDA's operator connects to the addresses in its triggers
 			reader.ReadFields(prefix, withoutContainers(root.Get("spec")))
 		}
 	}

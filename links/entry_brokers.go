@@ -50,10 +50,8 @@ func (c *Connection) ownEntryPoints(ctx context.Context, a *advertisement) []*en
 		return e.isOnlyFor(a.broker) && e.listenerOf(a.broker) == a.listening
 	})
 	// The bootstrap Service of a single broker leads only to it too, but Strimzi advertises the other.
-	if l, ok := a.broker.strimziListener(a.listening); ok && !l.InCluster() && a.broker.each {
-		if made := filter(own, func(e *entryPoint) bool {
-			return e.Service.Name == l.ServiceOf(a.broker.Object.Name, a.broker.replica.Name)
-		}); len(made) > 0 {
+	if created, _ := a.broker.created(a.listening); created.Service != "" && a.broker.each {
+		if made := filter(own, func(e *entryPoint) bool { return e.Service.Name == created.Service }); len(made) > 0 {
 			return made
 		}
 	}
@@ -102,11 +100,11 @@ func (c *Connection) entryPointFor(ctx context.Context, a *advertisement) (e *en
 // withDerivedPort returns the address with the node port that Strimzi reads from the broker's Service. derived
 // is true if the rest is unknown and also read from there, so that any value is right.
 func (a *advertisement) withDerivedPort(own []*entryPoint) (to Address, derived bool) {
-	l, ok := a.broker.strimziListener(a.listening)
-	if to = a.Address; !ok || l.InCluster() || len(own) == 0 || !a.broker.each {
+	created, _ := a.broker.created(a.listening)
+	if to = a.Address; created.Service == "" || len(own) == 0 || !a.broker.each {
 		return to, false
 	}
-	if to.Port == 0 && l.Type == "nodeport" {
+	if to.Port == 0 && created.NodePort {
 		to.Port = own[0].Port
 	}
 	return to, to.Port == own[0].Port && (to.Port == 0 || to.Host == "")

@@ -6,10 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/network/entrypoint"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -51,7 +49,13 @@ func (t *Tracer) serverNamespaces() (all []string) {
 // entryPoints returns those in the servers' namespaces. Services for several pods come first.
 func (in *Ingress) entryPoints(ctx context.Context, t *Tracer) []*entryPoint {
 	return cached(in.entries, t, func() (all []*entryPoint) {
-		points := t.strimziEntryPoints(ctx)
+		var created entrypoint.Collector
+		for _, b := range t.index.all {
+			if b.Broker {
+				created.Add(ctx, t.state, b.Config, b.Object, b.replica.Name)
+			}
+		}
+		points := created.Points
 		for _, namespace := range t.serverNamespaces() {
 			for _, service := range t.servicesIn(ctx, namespace) {
 				points = append(points, entrypoint.OfService(service)...)
@@ -65,38 +69,9 @@ func (in *Ingress) entryPoints(ctx context.Context, t *Tracer) []*entryPoint {
 	})
 }
 
-func (t *Tracer) strimziEntryPoints(ctx context.Context) (all []*entrypoint.Point) {
-	seen := map[serviceKey]bool{}
-	for _, b := range t.index.all {
-		if !b.Broker || surroundings.KindOf(b.Config.Root) != surroundings.StrimziKafka {
-			continue
-		}
-		for _, l := range strimzi.Listeners(b.Config.Root) {
-			for _, pod := range []string{"", b.replica.Name} {
-				key := serviceKey{b.Object.Namespace, l.ServiceOf(b.Object.Name, pod)}
-				if l.InCluster() || seen[key] {
-					continue
-				}
-				seen[key] = true
-				if service, known := t.state.Object(ctx, surroundings.Service, key.namespace, key.name); known == surroundings.Found {
-					all = append(all, entrypoint.OfListener(b.Config, l, pod, mesh.Host{Service: service, Namespace: key.namespace, Name: key.name})...)
-				}
-			}
-		}
-	}
-	return all
-}
-
-// strimziListener returns the listener of a Kafka resource that a port belongs to.
-func (s *Server) strimziListener(listening *ListeningPort) (l strimzi.Listener, ok bool) {
-	if surroundings.KindOf(s.Config.Root) != surroundings.StrimziKafka {
-		return l, false
-	}
-	all := strimzi.Listeners(s.Config.Root)
-	if at := slices.IndexFunc(all, func(l strimzi.Listener) bool { return l.Port == listening.Number }); at >= 0 {
-		return all[at], true
-	}
-	return l, false
+// created returns what an operator creates to expose a listener of the broker. ok is false if no operator does so.
+func (b *backend) created(listening *ListeningPort) (c entrypoint.Created, ok bool) {
+	return entrypoint.CreatedFor(b.Config.Root, b.Object.Name, b.replica.Name, listening.Number)
 }
 
 // servesClients reports whether a port is a Kafka listener that applications may use.

@@ -123,7 +123,7 @@ func (c *Connection) enterBroker(ctx context.Context, a *advertisement, next *Co
 			return result
 		}
 	}
-	switch _, managed := a.broker.strimziListener(a.listening); {
+	switch _, managed := a.broker.created(a.listening); {
 	case literal:
 		return a.doubt(a.String() + ", which no known gateway routes; add a route for it, or pass the existing one with --context-file")
 	case managed && !a.broker.each:

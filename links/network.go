@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/network/netpol"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -178,7 +178,7 @@ func (c *Connection) allow(ctx context.Context, e *End, direction netpol.Directi
 	}
 	c.assume(decided.Assumes)
 	label := "NetworkPolicy " + nameOf(decided.Policy)
-	if inference := decided.Policy.Root.At("metadata", "annotations", strimzi.InferredAnnotation).Text(); inference != "" {
+	if inference := decided.Policy.Root.At("metadata", "annotations", operated.InferredAnnotation).Text(); inference != "" {
 		if label = "inferred " + label; decided.Answer != mesh.Yes {
 			c.assume(inference)
 		}

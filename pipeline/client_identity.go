@@ -14,7 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -25,7 +25,7 @@ import (
 // pods after admission into a mesh.
 func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.ClientListener, *pods.Authorization, error) {
 	if listeners, authorization := pods.Described(request.Root, request.Namespace); authorization != nil {
-		authorization.UserOperator = strimzi.ReadUserOperator(ctx, request.Root, authorization.Cluster.Namespace, p.surroundings)
+		authorization.UserOperator = operator.UserOperator(ctx, request.Root, authorization.Cluster.Namespace, p.surroundings)
 		pods.TraceDescribed(ctx, listeners, request.Root, p.surroundings)
 		return inTrustDomain(ctx, listeners, mesh.Sidecar{}, p.surroundings), authorization, nil
 	}

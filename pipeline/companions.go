@@ -10,7 +10,6 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/operator"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"
@@ -98,8 +97,8 @@ func (a companionInputs) AcrossNetworks() bool { return a.files.AcrossNetworks }
 // KafkaMirrorMaker2 or KafkaBridge has the pods that Strimzi creates for it.
 func (p *Pipeline) Client(ctx context.Context, request Request) *Client {
 	object := surroundings.Object{Root: request.Root, Document: request.Document}
-	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil && len(m.Nodes()) == 0 && len(m.Groups) > 0 {
-		return operatornet.Client(ctx, object, operatornet.End(ctx, m, m.Groups[0], p.surroundings), p.surroundings)
+	if m := operator.Describe(ctx, object, request.Namespace, p.surroundings); m != nil && !slices.Contains(operator.Clusters, surroundings.KindOf(request.Root)) && len(m.Common().Groups) > 0 {
+		return operatornet.Client(ctx, object, operatornet.End(ctx, m, m.Common().Groups[0], p.surroundings), p.surroundings)
 	}
 	end := links.NewEnd(ctx, object, request.Namespace, p.surroundings)
 	if end == nil {

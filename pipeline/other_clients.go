@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
@@ -72,7 +72,7 @@ func mayConfigureClient(kind surroundings.Kind, root *document.Node) bool {
 	switch group := kind.Group; {
 	case kind == surroundings.ConfigMapKind:
 		return len(root.At("metadata", "ownerReferences").Items()) == 0 // otherwise the owner is the client
-	case kind == strimzi.ConnectorKind:
+	case slices.Contains(operator.Connectors, kind):
 		return true
 	case kind == surroundings.ScaledObject, group == "", group == "policy", slices.Contains(surroundings.ForeignPolicyKinds, kind):
 		return false

@@ -2,32 +2,38 @@ package pipeline
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operated"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // bindConnectors gives each KafkaConnector the pods of the KafkaConnect that runs it.
 func bindConnectors(clients []*Client) {
-	workers := map[[2]string]*Client{}
+	type key struct {
+		namespace string
+		parent    operated.Parent
+	}
+	workers := map[key]*Client{}
 	for _, client := range clients {
-		if name := strimzi.ConnectOf(client.Pod); name != "" && len(client.Dials) > 0 {
-			workers[[2]string{client.Object.Namespace, name}] = client
+		if parent := operator.ParentOf(client.Pod); parent.Name != "" && len(client.Dials) > 0 {
+			workers[key{client.Object.Namespace, parent}] = client
 		}
 	}
 	for _, client := range clients {
-		if client.Pod != nil || surroundings.KindOf(client.In.Root) != strimzi.ConnectorKind {
+		if client.Pod != nil || !slices.Contains(operator.Connectors, surroundings.KindOf(client.In.Root)) {
 			continue
 		}
-		name := client.In.Root.At("metadata", "labels", strimzi.ClusterLabel).Text()
-		switch worker := workers[[2]string{client.Object.Namespace, name}]; {
-		case name == "":
-			client.Doubt = fmt.Sprintf("KafkaConnector %s does not name the KafkaConnect that runs it; add the label %s", client.Object.Name, strimzi.ClusterLabel)
+		parent := operator.ParentOf(client.In.Root)
+		switch worker := workers[key{client.Object.Namespace, parent}]; {
+		case parent.Name == "":
+			client.Doubt = fmt.Sprintf("KafkaConnector %s does not name the KafkaConnect that runs it; add the label %s", client.Object.Name, parent.Label)
 		case worker == nil:
-			client.Doubt = fmt.Sprintf("KafkaConnect %s, which runs connector %s, was not found; add it with --context-file", name, client.Object.Name)
+			client.Doubt = fmt.Sprintf("KafkaConnect %s, which runs connector %s, was not found; add it with --context-file", parent.Name, client.Object.Name)
 		default:
 			end := *worker.End
 			end.Object, end.In, end.Called, end.Proxy.Node = client.Object, client.In, "", client.In.Root

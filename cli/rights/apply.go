@@ -15,7 +15,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/report"
 )
 
@@ -198,7 +199,7 @@ func (o *applyOptions) reportWithheld(plan *aclsync.Plan) error {
 	var harm error
 	var failed []error
 	for _, b := range slices.SortedFunc(maps.Keys(plan.Withheld), access.Binding.Compare) {
-		if why := plan.Withheld[b]; errors.Is(why, strimzi.ErrUnreadableACL) {
+		if why := plan.Withheld[b]; errors.Is(why, operator.ErrUnreadableACL) {
 			harmful, harm = append(harmful, b.String()), why
 		} else {
 			failed = append(failed, fmt.Errorf("not added: %s: %w", b, why))
@@ -264,8 +265,8 @@ func (o *applyOptions) warnAbout(s *brokerSession, plan *aclsync.Plan, known boo
 	if at := slices.IndexFunc(plan.Remove, func(change aclsync.Change) bool { return change.Shared }); at >= 0 {
 		o.Warn(fmt.Errorf("ACLs that another owner also claims are kept, such as %q", plan.Remove[at].ACL))
 	}
-	if chosen := o.brokers.chosen; chosen != nil && len(plan.Add) > 0 && strimzi.ClusterOf(chosen.Brokers[0].Root) != "" {
-		o.Warn(fmt.Errorf("if this cluster has Strimzi's User Operator, it deletes the ACLs of all users that %s does not match", strimzi.IgnoredUsersVariable))
+	if chosen := o.brokers.chosen; chosen != nil && len(plan.Add) > 0 && operator.ParentOf(chosen.Brokers[0].Root).MayManageACLs {
+		o.Warn(fmt.Errorf("if this cluster has Strimzi's User Operator, it deletes the ACLs of all users that %s does not match", operators.IgnoredUsersVariable))
 	}
 }
 

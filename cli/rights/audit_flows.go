@@ -14,7 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -111,7 +111,7 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 	}
 	source.Live, source.ACLs, source.Config, source.Notes = true, all.Bindings, all.Config, inventory.Texts(slices.Concat(all.Doubts, all.Warnings))
 	source.PartitionACLs = all.Partitions.Answer()
-	if found := strimzi.FindUnreadable(all.Bindings); found.Count > 0 {
+	if found := operator.FindUnreadable(all.Bindings); found.Count > 0 {
 		has, err := r.brokers.chosen.HasUserOperator(ctx)
 		if has {
 			source.Unreadable = found

@@ -20,7 +20,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/unwatched"
 	"github.com/sluice-dev/sluice/links"
@@ -142,8 +142,8 @@ func (s *clusterState) addClients(ctx context.Context, wanted []objectref.Ref) e
 			}
 		}
 	}
-	for _, kind := range strimzi.Kinds {
-		if kind != surroundings.StrimziKafka && slices.ContainsFunc(wanted, func(one objectref.Ref) bool { return strings.EqualFold(one.Kind, kind.Name) }) {
+	for _, kind := range operator.Kinds {
+		if !slices.Contains(operator.Clusters, kind) && slices.ContainsFunc(wanted, func(one objectref.Ref) bool { return strings.EqualFold(one.Kind, kind.Name) }) {
 			problems = append(problems, s.addStrimziClients(ctx, kind, wants))
 		}
 	}
@@ -173,12 +173,12 @@ func (s *clusterState) addStrimziClients(ctx context.Context, kind surroundings.
 		if client == nil || !wants(workload.Identify(resource.Root)) {
 			continue
 		}
-		model := strimzi.Describe(ctx, resource, "", s.live)
+		model := operator.Describe(ctx, resource, "", s.live)
 		for _, pod := range s.running {
 			if model.Adopt(surroundings.Object{Root: pod.Root}, pod.Root, workload.Identify(pod.Root).Namespace) != nil {
 				client.End = s.pipeline.Client(ctx, pod).End
 				client.AsItRuns()
-				client.Object = model.Object
+				client.Object = model.Common().Object
 			}
 		}
 		s.inv.Clients = append(s.inv.Clients, client)

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -21,14 +21,14 @@ import (
 func (o *applyOptions) harm(ctx context.Context, s *brokerSession, inv *inventory.Inventory) func(access.Binding) error {
 	verdict := sync.OnceValue(func() error { return o.findUserOperator(ctx, s, inv) })
 	return func(b access.Binding) error {
-		if strimzi.CheckACL(b) == nil {
+		if operator.CheckACL(b) == nil {
 			return nil
 		}
 		return verdict()
 	}
 }
 
-// findUserOperator returns strimzi.ErrUnreadableACL if the cluster has a User Operator, or is a Strimzi
+// findUserOperator returns operator.ErrUnreadableACL if the cluster has a User Operator, or is a Strimzi
 // cluster that may have one.
 func (o *applyOptions) findUserOperator(ctx context.Context, s *brokerSession, inv *inventory.Inventory) error {
 	const remedy = "if the cluster has none, pass its Kafka resource with --context-file"
@@ -36,7 +36,7 @@ func (o *applyOptions) findUserOperator(ctx context.Context, s *brokerSession, i
 	if o.brokers.live {
 		var has bool
 		if has, unread = o.brokers.chosen.HasUserOperator(ctx); has {
-			return strimzi.ErrUnreadableACL
+			return operator.ErrUnreadableACL
 		} else if unread == nil && !inv.StandaloneOperator {
 			return nil
 		}
@@ -44,18 +44,18 @@ func (o *applyOptions) findUserOperator(ctx context.Context, s *brokerSession, i
 	_, brokers := o.Clusters(inv)
 	switch {
 	case inv.StandaloneOperator || slices.ContainsFunc(brokers, (*inventory.BrokerConfig).HasUserOperator):
-		return strimzi.ErrUnreadableACL
+		return operator.ErrUnreadableACL
 	case slices.ContainsFunc(brokers, func(one *inventory.BrokerConfig) bool { return one.Is(surroundings.StrimziKafka) }):
 		return nil
 	case unread != nil:
-		return fmt.Errorf("%w; %w; %s", strimzi.ErrUnreadableACL, unread, remedy)
+		return fmt.Errorf("%w; %w; %s", operator.ErrUnreadableACL, unread, remedy)
 	}
 	listener, unread := s.Property(ctx, broker.InterBrokerListenerProperty)
-	if listener == strimzi.ReplicationListener || unread != nil && strimzi.ClusterAt(o.brokers.bootstrap.String()) != "" {
-		return fmt.Errorf("%w; %s", strimzi.ErrUnreadableACL, remedy)
+	if operator.RevealedBy(listener) || unread != nil && operator.ParentAt(o.brokers.bootstrap.String()).MayManageACLs {
+		return fmt.Errorf("%w; %s", operator.ErrUnreadableACL, remedy)
 	}
 	if unread != nil {
-		o.Warn(errors.Join(fmt.Errorf("assuming that Strimzi does not run this cluster (%w); if it does, pass its Kafka resource with --context-file", unread), strimzi.ErrUnreadableACL))
+		o.Warn(errors.Join(fmt.Errorf("assuming that Strimzi does not run this cluster (%w); if it does, pass its Kafka resource with --context-file", unread), operator.ErrUnreadableACL))
 	}
 	return nil
 }

@@ -7,7 +7,7 @@
 //   - clientconfig finds the bootstrap addresses and security settings of any application.
 //   - operated describes the pods, Services and connections that an operator creates for a resource.
 //   - strimzi and koperator derive them from the resources of those operators.
-//   - operator finds that model and the broker config for any operator's resource, and knows how to
-//     make the operator restart its pods.
+//   - operator answers for any operator: that model, the broker config, the resource that a pod belongs
+//     to, what happens to ACLs, and how to restart its pods. Other domains ask it, not those two packages.
 //   - running records in a context export whether the running servers are in the mesh.
 package model

@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -216,7 +216,7 @@ func (p *podReader) aim(ctx context.Context, call *script.Call) (namespace strin
 	var target Target
 	meanings := mesh.Meanings(host, own)
 	for _, meaning := range meanings {
-		if name := strimzi.ClusterAt(meaning.Name); name != "" {
+		if name := operator.ParentAt(meaning.Name).Name; name != "" {
 			target = Target{Namespace: meaning.Namespace, Strimzi: name}
 		}
 	}

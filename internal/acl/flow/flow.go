@@ -11,7 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
@@ -33,7 +33,7 @@ type Source struct {
 	// PartitionACLs is whether the brokers have them on.
 	PartitionACLs mesh.Answer
 	// Unreadable holds the ACLs on the brokers that stop the cluster's Strimzi User Operator.
-	Unreadable strimzi.UnreadableACLs
+	Unreadable operator.UnreadableACLs
 	// Host is the address from which the brokers see all clients connect, or empty.
 	Host string
 	// Open is true if the brokers have no authorizer.

@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 )
@@ -67,7 +67,7 @@ func (sel *Selection) calledByController(inv *Inventory) (names []pods.ClusterNa
 	}
 	for _, cluster := range managed {
 		// If the brokers are hidden, only their Service shows their own name.
-		if cluster.Name != name && (inv.Limited == nil || !strings.HasPrefix(cluster.Bootstrap, name+".") && strimzi.ClusterAt(cluster.Bootstrap) != name) {
+		if cluster.Name != name && (inv.Limited == nil || !strings.HasPrefix(cluster.Bootstrap, name+".") && operator.ParentAt(cluster.Bootstrap).Name != name) {
 			continue
 		}
 		for _, one := range inv.brokersOf(cluster) {

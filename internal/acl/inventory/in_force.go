@@ -10,8 +10,9 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -47,7 +48,7 @@ func (inv *Inventory) PlaceUsers() {
 		case !user.Is(surroundings.StrimziUser):
 		case user.Cluster.Name == "":
 			user.Cluster.Namespace = ""
-			user.suspend(fmt.Errorf("it has no %s label, so the User Operator ignores it", strimzi.ClusterLabel))
+			user.suspend(fmt.Errorf("it has no %s label, so the User Operator ignores it", operator.ParentOf(user.Root).Label))
 		default:
 			user.placeIn(kafkas)
 		}
@@ -77,8 +78,8 @@ func (g *Source) placeIn(kafkas []*BrokerConfig) {
 		g.Cluster = named[0].Cluster
 	}
 	// A status of Ready shows that a standalone operator has applied it.
-	if operator := named[0].UserOperator; operator != nil && operator.Namespace != "" && namespace != "" && !aclsource.IsLive(g.Root) {
-		g.suspend(fmt.Errorf("the User Operator of %s watches only the namespace %s", named[0].Brokers, operator.Namespace))
+	if users := named[0].UserOperator; users != nil && users.Namespace != "" && namespace != "" && !aclsource.IsLive(g.Root) {
+		g.suspend(fmt.Errorf("the User Operator of %s watches only the namespace %s", named[0].Brokers, users.Namespace))
 	}
 }
 
@@ -139,7 +140,7 @@ func (g *Source) yieldTo(kafka *BrokerConfig) {
 		}
 	}
 	if len(deleted) > 0 {
-		why := fmt.Errorf("the User Operator of %s deletes the ACLs of %s, unless a KafkaUser has them or %s matches", kafka.Brokers, deleted[0].Principal, strimzi.IgnoredUsersVariable)
+		why := fmt.Errorf("the User Operator of %s deletes the ACLs of %s, unless a KafkaUser has them or %s matches", kafka.Brokers, deleted[0].Principal, operators.IgnoredUsersVariable)
 		g.ACLs, g.Conditions.Uncertain = spared, append(g.Conditions.Uncertain, aclsource.Uncertain{ACLs: deleted, Why: why})
 	}
 }

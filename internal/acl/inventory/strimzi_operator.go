@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 )
 
 // This file works out what Strimzi's User Operator means for the ACLs that Roles declare.
@@ -39,7 +39,7 @@ func (sel *Selection) sparedByStrimzi(all *Set, declared []access.Binding) []acc
 
 // HasUserOperator reports whether Strimzi's User Operator manages the ACLs of the brokers.
 func (s *BrokerConfig) HasUserOperator() bool {
-	return s.UserOperator != nil && strimzi.ManagesACLs(s.Root)
+	return s.UserOperator != nil && operator.ManagesACLs(s.Root)
 }
 
 // readableByStrimzi drops the ACLs of Roles that are never written, because the User Operator cannot
@@ -47,7 +47,7 @@ func (s *BrokerConfig) HasUserOperator() bool {
 func (sel *Selection) readableByStrimzi(all *Set, declared []access.Binding) []access.Binding {
 	var withheld []string
 	declared = slices.DeleteFunc(declared, func(b access.Binding) bool {
-		why := strimzi.CheckACL(b)
+		why := operator.CheckACL(b)
 		switch {
 		case why == nil:
 			return false
@@ -59,7 +59,7 @@ func (sel *Selection) readableByStrimzi(all *Set, declared []access.Binding) []a
 		return true
 	})
 	if withheld != nil {
-		sel.Notify(fmt.Errorf("left out the ACLs that Sluice withholds (%s): %w", Abbreviate(withheld), strimzi.ErrUnreadableACL))
+		sel.Notify(fmt.Errorf("left out the ACLs that Sluice withholds (%s): %w", Abbreviate(withheld), operator.ErrUnreadableACL))
 	}
 	return declared
 }

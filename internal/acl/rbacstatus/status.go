@@ -10,7 +10,7 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 )
 
 // Annotation holds a [Status] as JSON. Other releases read it, so fields may only be added.
@@ -34,7 +34,7 @@ type Cluster struct {
 	Withheld int `json:"withheld"`
 	Pending  int `json:"pending"`
 	// Unreadable holds the ACLs that remain in Kafka and stop its Strimzi User Operator.
-	Unreadable strimzi.UnreadableACLs `json:"unreadable,omitzero"`
+	Unreadable operator.UnreadableACLs `json:"unreadable,omitzero"`
 }
 
 func (c *Cluster) key() string { return c.Namespace + "/" + c.Name }

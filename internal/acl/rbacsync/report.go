@@ -13,7 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 )
 
 // Event reasons, in addition to those of kafkaroles.
@@ -205,7 +205,7 @@ func withheld(b access.Binding, why error) notice {
 	switch _, managed := errors.AsType[*strimziError](why); {
 	case managed:
 		n.reason = reasonStrimzi
-	case errors.Is(why, strimzi.ErrUnreadableACL):
+	case errors.Is(why, operator.ErrUnreadableACL):
 		n.reason = reasonUnreadable
 	case errors.Is(why, aclsync.ErrRejected):
 		n.reason = reasonRejected

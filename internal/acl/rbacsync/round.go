@@ -22,7 +22,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 )
 
 // admin is the part of kafka.Client that a round uses.
@@ -269,9 +269,9 @@ func (r *reconciler) apply(ctx context.Context, s *state) (err error) {
 	r.logPlan(s.plan)
 	r.status = rbacstatus.Cluster{Declared: s.plan.Wanted, Withheld: len(s.plan.Withheld), Pending: pending(s.plan, r.options.Shadow)}
 	if len(s.operators) > 0 && r.options.Shadow {
-		r.status.Unreadable = strimzi.FindUnreadable(s.current)
+		r.status.Unreadable = operator.FindUnreadable(s.current)
 	} else if len(s.operators) > 0 {
-		r.status.Unreadable = strimzi.FindUnreadable(s.plan.After())
+		r.status.Unreadable = operator.FindUnreadable(s.plan.After())
 	}
 	r.metrics.planned(r.cluster.Name, s.plan, r.options.Shadow)
 	return nil
@@ -289,7 +289,7 @@ func (r *reconciler) planOptions(s *state) aclsync.Options {
 		options.DeniesUnknown = errDeniesUnknown
 	}
 	if len(s.operators) > 0 {
-		options.Harm = strimzi.CheckACL
+		options.Harm = operator.CheckACL
 	}
 	if !r.options.Shadow {
 		// Both times are that of the list, so a removal needs a list that started after the whole delay.

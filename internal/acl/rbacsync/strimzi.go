@@ -12,15 +12,14 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/operator"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // userOperator is a Strimzi User Operator that manages the cluster's ACLs. It deletes those that no
 // KafkaUser declares, so writing them would start a fight.
 type userOperator struct {
-	*strimzi.UserOperator
-	kafka string
+	objection func(kafka, principal string) error
+	kafka     string
 	// users holds the principals that KafkaUsers may stand for.
 	users map[string]bool
 }
@@ -33,12 +32,11 @@ type strimziError struct{ error }
 // objection returns a strimziError or nil.
 func (all userOperators) objection(principal string) error {
 	for _, o := range all {
-		switch {
-		case o.users[principal]:
+		if o.users[principal] {
 			return &strimziError{fmt.Errorf("%s belongs to a KafkaUser; declare its ACLs there", principal)}
-		case !o.Spares(principal):
-			return &strimziError{fmt.Errorf("the User Operator of Kafka %s may delete the ACLs of %s; on Strimzi 0.48 or later, write %s as a plain value that matches it, as %s does for service accounts",
-				o.kafka, principal, strimzi.IgnoredUsersVariable, strimzi.PatternFor(principal))}
+		}
+		if err := o.objection(o.kafka, principal); err != nil {
+			return &strimziError{err}
 		}
 	}
 	return nil
@@ -52,7 +50,7 @@ func (r *reconciler) userOperator(ctx context.Context, s *state) (all userOperat
 		return nil, err
 	}
 	if i := slices.IndexFunc(resources, func(resource unstructured.Unstructured) bool {
-		return strimzi.ClusterAt(r.bootstrap[0]) == resource.GetName()
+		return operator.ParentAt(r.bootstrap[0]).Name == resource.GetName()
 	}); i >= 0 {
 		resources = resources[i : i+1]
 	}
@@ -68,18 +66,19 @@ func (r *reconciler) userOperator(ctx context.Context, s *state) (all userOperat
 		if config := operator.Config(root); len(resources) == 1 && config != nil && config.HasMeshIdentity() && slices.Contains(config.SuperUsers(), s.self) {
 			s.meshIdentity = r.usesIdentityPorts()
 		}
-		operator := userOperator{strimzi.ReadUserOperator(ctx, root, r.cluster.Namespace, surroundings.None{}), resource.GetName(), map[string]bool{}}
-		if operator.UserOperator == nil || !strimzi.ManagesACLs(root) {
+		found := operator.UserOperator(ctx, root, r.cluster.Namespace, surroundings.None{})
+		if found == nil || !operator.ManagesACLs(root) {
 			continue
 		}
-		users, err := r.list(ctx, surroundings.StrimziUser, operator.Namespace)
+		users, err := r.list(ctx, surroundings.StrimziUser, found.Namespace)
 		if err != nil {
 			return nil, err
 		}
+		one := userOperator{found.Objection, resource.GetName(), map[string]bool{}}
 		for _, user := range users {
-			operator.users["User:"+user.GetName()], operator.users["User:CN="+user.GetName()] = true, true
+			one.users["User:"+user.GetName()], one.users["User:CN="+user.GetName()] = true, true
 		}
-		all = append(all, operator)
+		all = append(all, one)
 	}
 	return all, nil
 }

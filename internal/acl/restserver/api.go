@@ -12,7 +12,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -70,15 +69,14 @@ func (s *Server) API(ctx context.Context) (*restapi.API, error) {
 
 // addOperators adds the account of Strimzi's Cluster Operator, if that manages the connectors.
 func (s *Server) addOperators(ctx context.Context, api *restapi.API) error {
-	if s.strimzi == nil || !s.strimzi.Managed {
+	if s.operated == nil || !s.operated.Managed {
 		return nil
 	}
-	operators := slices.DeleteFunc(strimzi.Operators(ctx, s.state, s.Object.Namespace), func(o strimzi.Operator) bool { return !o.Manages(s.In.Root, s.Object.Namespace) })
-	if len(operators) == 0 {
+	if len(s.operated.Managers) == 0 {
 		return errors.New("the Cluster Operator calls its API, under an unknown service account; add the operator's Deployment with --context-file")
 	}
-	for _, operator := range operators {
-		end := links.NewEnd(ctx, operator.Object, operator.Namespace, s.state)
+	for _, manager := range s.operated.Managers {
+		end := links.NewEnd(ctx, manager.Object, manager.Namespace, s.state)
 		if end.Proxy.Meshed() != mesh.Yes {
 			return fmt.Errorf("%s calls its API, and is not known to have an identity in the mesh; give it a sidecar", end.Object)
 		}
@@ -91,10 +89,10 @@ func (s *Server) addOperators(ctx context.Context, api *restapi.API) error {
 
 // Selector returns the labels that select the pods of an operator's resource, and nil for other workloads.
 func (s *Server) Selector() *document.Node {
-	if s.strimzi == nil {
+	if s.operated == nil {
 		return nil
 	}
-	return s.strimzi.Selector
+	return s.operated.Selector
 }
 
 // nativeAPI is the root of Apicurio's own API, in which no path identifies a subject.
@@ -139,7 +137,7 @@ func (s *Server) CutOff(ctx context.Context, api *restapi.API, grants *restapi.G
 	replicas, _ := s.In.Root.At("spec", "replicas").Int()
 	// A sidecar routes an HTTP port by host name, so a request to a pod's IP has no mTLS.
 	named := s.Object.Kind == "StatefulSet" && s.advertises && slices.ContainsFunc(s.servicePorts(ctx), func(port servicePort) bool { return surroundings.Headless(port.service) })
-	if replicas > 1 && s.strimzi == nil && !named {
+	if replicas > 1 && s.operated == nil && !named {
 		all = append(all, "replicas forward requests to their leader without mTLS, unless each advertises its name under a headless Service")
 	}
 	return all

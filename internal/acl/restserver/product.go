@@ -11,7 +11,8 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -75,10 +76,13 @@ func hasVariables(p *workload.Process, prefix string) bool {
 	return false
 }
 
-// productOf returns nil for a process without a REST API. Strimzi runs MirrorMaker 2 as a Connect cluster.
+// workerKinds make Strimzi run a Connect cluster, which is also how it runs MirrorMaker 2.
+var workerKinds = []surroundings.Kind{surroundings.StrimziConnect, surroundings.StrimziMirrorMaker}
+
+// productOf returns nil for a process without a REST API.
 func productOf(pod *document.Node, p *workload.Process) *product {
 	switch image := p.Container.Get("image").Text(); {
-	case p.Role == catalogue.Connect, p.Role == catalogue.MirrorMaker && strimzi.WorkerPort(pod) != 0:
+	case p.Role == catalogue.Connect, p.Role == catalogue.MirrorMaker && slices.Contains(workerKinds, operator.ParentOf(pod).Kind):
 		return connect
 	case IsApicurio(p), p.Role == catalogue.SchemaRegistry && isPrivate(p) && hasVariables(p, "APICURIO_"):
 		return apicurio

@@ -209,8 +209,8 @@ func (s *Server) Admits(ctx context.Context, from *links.End) (answer mesh.Answe
 // assumed returns what Strimzi will create, and a Service for the ports: pods can be reached without one,
 // but the tracer follows names.
 func (s *Server) assumed(namespace string) (all []surroundings.Object) {
-	if s.strimzi != nil {
-		all = slices.Clone(s.strimzi.Policies)
+	if s.operated != nil {
+		all = slices.Clone(s.operated.Policies)
 	}
 	var ports []*document.Node
 	for _, port := range s.Ports {

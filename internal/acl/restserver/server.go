@@ -15,7 +15,8 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operated"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -42,9 +43,9 @@ type Server struct {
 	// its clients for credentials.
 	portsUnknown  bool
 	authenticates mesh.Answer
-	// strimzi is nil unless the workload is a KafkaConnect or KafkaMirrorMaker2.
-	strimzi *strimzi.RESTAPI
-	tracer  *links.Tracer
+	// operated is nil unless the workload is an operator's resource for Connect workers.
+	operated *operated.RESTAPI
+	tracer   *links.Tracer
 }
 
 // apicurioPaths are the roots of Apicurio Registry's versions of Confluent's API.
@@ -72,7 +73,7 @@ func RunsIn(w *workload.Workload) bool {
 // IsResource reports whether an object makes an operator run a Connect cluster or a bridge.
 func IsResource(root *document.Node) bool {
 	kind := surroundings.KindOf(root)
-	return kind == surroundings.StrimziConnect || kind == surroundings.StrimziMirrorMaker || kind == surroundings.StrimziBridge
+	return slices.Contains(workerKinds, kind) || kind == surroundings.StrimziBridge
 }
 
 // Of returns the server that a workload runs, or nil. The policies in state count as the only ones.
@@ -89,9 +90,8 @@ func Of(ctx context.Context, client *links.Client, state surroundings.Surroundin
 		port, _ := client.In.Root.At("spec", "http", "port").Int()
 		s.product, s.At, s.Ports = bridge, client.In.Root.Get("kind"), []int{cmp.Or(int(port), bridge.port)}
 	case IsResource(client.In.Root):
-		if m := strimzi.Describe(ctx, client.In, client.Object.Namespace, state); len(m.Groups) > 0 {
-			s.product, s.strimzi = connect, m.RESTAPI(ctx, state)
-			s.At, s.Ports = client.In.Root.Get("kind"), []int{s.strimzi.Port}
+		if s.operated = operator.Describe(ctx, client.In, client.Object.Namespace, state).RESTAPI(ctx, state); s.operated != nil {
+			s.product, s.At, s.Ports = connect, client.In.Root.Get("kind"), []int{s.operated.Port}
 		}
 	}
 	if len(s.Ports) == 0 {
@@ -145,7 +145,7 @@ func (s *Server) readProcess(p *workload.Process) {
 
 // asksForCredentials reports whether the server authenticates its clients. plain is true if it has a port without TLS.
 func (s *Server) asksForCredentials(p *workload.Process, config *broker.Config, plain bool) mesh.Answer {
-	byStrimzi := s.labels().Get(strimzi.ClusterLabel) != nil
+	byStrimzi := operator.ParentOf(s.Pod).Kind.Group == surroundings.StrimziKafka.Group
 	if byStrimzi && s.product == cruiseControl {
 		enabled, _ := p.Variable("STRIMZI_CC_API_AUTH_ENABLED")
 		return mesh.AnswerOf(enabled.Value != "false")
@@ -180,8 +180,8 @@ func (p servicePort) number() int {
 
 func (s *Server) servicePorts(ctx context.Context) (all []servicePort) {
 	services, _ := s.state.Objects(ctx, surroundings.Service, s.Object.Namespace)
-	if s.strimzi != nil {
-		services = append(slices.Clip(services), s.strimzi.Service)
+	if s.operated != nil {
+		services = append(slices.Clip(services), s.operated.Service)
 	}
 	for _, service := range services {
 		for _, port := range service.Root.At("spec", "ports").Items() {

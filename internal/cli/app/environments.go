@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/repository/discovery"
 )
 
@@ -104,7 +104,7 @@ func (a *App) discover(ctx context.Context, inputs []*Input, contents map[string
 	defer end()
 	options := discovery.Options{
 		Namespace: a.Namespace, Context: a.ContextFiles, Copies: a.copies, Contents: contents,
-		Excluded: a.isExcluded, ExcludedSource: a.excluded.matchWhole, StandIn: strimzi.OperatorOfChart, Progress: progress.file,
+		Excluded: a.isExcluded, ExcludedSource: a.excluded.matchWhole, StandIn: operator.ManagerOfChart, Progress: progress.file,
 	}
 	given := map[inputKey]*Input{}
 	for _, in := range inputs {

@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/script"
@@ -194,7 +194,7 @@ func (n *node) migratesBack() bool {
 // keepsTrustDomain recognizes a rollback under Strimzi, which gets no anonymous super user. The trust
 // domain stays in the config, and a resource that inject never converted has none.
 func (n *node) keepsTrustDomain() bool {
-	if n.process == nil || strimzi.ClusterOf(n.Pod) == "" {
+	if n.process == nil || operator.ParentOf(n.Pod).Kind != surroundings.StrimziKafka {
 		return false
 	}
 	_, trusts := n.process.Property(identity.TrustDomainsProperty)

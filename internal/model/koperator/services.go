@@ -115,6 +115,9 @@ func (*Model) NetworkPolicies(context.Context, surroundings.Surroundings) []surr
 	return nil
 }
 
+// RESTAPI implements operated.Model. Koperator runs no Connect workers.
+func (*Model) RESTAPI(context.Context, surroundings.Surroundings) *operated.RESTAPI { return nil }
+
 // Undecided implements operated.Model. The resource lists all nodes, so nothing is assumed.
 func (*Model) Undecided(context.Context, *operated.Group, surroundings.Kind, surroundings.Surroundings) string {
 	return ""

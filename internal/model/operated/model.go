@@ -50,6 +50,8 @@ type objectModel interface {
 	BrokerServices() []surroundings.Object
 	// NetworkPolicies returns the policies that the operator creates.
 	NetworkPolicies(context.Context, surroundings.Surroundings) []surroundings.Object
+	// RESTAPI returns nil unless the pods are Connect workers.
+	RESTAPI(context.Context, surroundings.Surroundings) *RESTAPI
 	// Undecided returns why the effect of the policies of a kind on a group is unknown, or "".
 	Undecided(ctx context.Context, g *Group, kind surroundings.Kind, state surroundings.Surroundings) string
 }
@@ -89,6 +91,17 @@ type Terms struct {
 	Product, Manager string
 	// SelectBy lists the fewest pod labels that select a component of one cluster.
 	SelectBy []string
+}
+
+// Parent is the resource that a pod or another resource belongs to. It is the zero value if there is none.
+type Parent struct {
+	Kind surroundings.Kind
+	// Name is empty if the object lacks Label, which holds it.
+	Name, Label string
+	// Product is as in Terms. Inputs names the objects that describe the parent's pods, with %s for Name.
+	Product, Inputs string
+	// MayManageACLs is true if resources of this kind can have a User Operator.
+	MayManageACLs bool
 }
 
 // Common implements Model.

@@ -7,6 +7,30 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
+// InferredAnnotation marks a policy that is in no manifest. Its value is the assumption that it rests on.
+// The API server would reject this key, so no real object has it.
+const InferredAnnotation = "inferred from"
+
+// RESTAPI is what an operator creates for the REST API of Connect workers.
+type RESTAPI struct {
+	Port int
+	// Managed is true if the operator calls the API to manage the connectors. Policies then holds the
+	// NetworkPolicy that admits only the operator and the workers, and Managers the operator's visible workloads.
+	Managed  bool
+	Policies []surroundings.Object
+	Managers []Installed
+	// Selector has the labels of the workers' pods.
+	Selector *document.Node
+	Service  surroundings.Object
+}
+
+// Installed is a workload or pod that runs an operator.
+type Installed struct {
+	surroundings.Object
+	// Namespace is empty if neither the object nor the caller names one.
+	Namespace string
+}
+
 // Text returns a string entry of a mapping.
 func Text(key, value string) *document.Node { return document.NewString(value).WithKey(key) }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // koperatorOperator adapts package koperator.
-type koperatorOperator struct{}
+type koperatorOperator struct{ podsOnly }
 
 func (koperatorOperator) Config(resource *document.Node) *broker.Config {
 	if surroundings.KindOf(resource) != surroundings.KoperatorCluster {
@@ -32,4 +32,11 @@ func (koperatorOperator) ManagerIn(object surroundings.Object, _ string) operate
 		return found
 	}
 	return nil
+}
+
+func (koperatorOperator) ParentOf(object *document.Node) operated.Parent {
+	if name := object.At("metadata", "labels", koperator.ClusterLabel).Text(); name != "" {
+		return operated.Parent{Kind: surroundings.KoperatorCluster, Name: name, Label: koperator.ClusterLabel, Product: "Koperator", Inputs: "the KafkaCluster %s"}
+	}
+	return operated.Parent{}
 }

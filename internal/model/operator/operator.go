@@ -1,15 +1,16 @@
 // Package operator has one implementation for each operator that runs Kafka or ZooKeeper. It derives
-// from a custom resource what the operator will create, and knows how to make it restart its pods.
+// from a custom resource what the operator will create and what it does to ACLs, and knows how to make
+// it restart its pods.
 //
 // To support another operator, add a file with its implementation, and list it in all. Package mutators
 // writes to the resources.
 package operator
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/koperator"
@@ -28,53 +29,72 @@ type Operator interface {
 	Describe(ctx context.Context, resource surroundings.Object, namespace string, state surroundings.Surroundings) operated.Model
 	// ManagerIn returns nil unless an object runs the operator, and its connections are modeled.
 	ManagerIn(object surroundings.Object, namespace string) operated.Manager
+	// ManagerOfChart returns the manifest of the manager that a Helm chart installs, or nil for another chart.
+	ManagerOfChart(chart, namespace string, values []byte) []byte
+	// ParentOf returns the resource that a pod, or another resource of the operator, belongs to.
+	ParentOf(object *document.Node) operated.Parent
+	// ParentAt returns the Kafka cluster that a host or HOST:PORT belongs to, if the name alone shows that.
+	ParentAt(address string) operated.Parent
+	aclKeeper
 	roller
 }
 
 var all = []Operator{strimziOperator{}, koperatorOperator{}, confluent{}, pravega{}}
 
 // Clusters are the modeled kinds that describe a Kafka cluster. Kinds are all that Describe reads.
+// Connectors run in the pods of their parent.
 var (
-	Clusters = []surroundings.Kind{surroundings.StrimziKafka, surroundings.KoperatorCluster}
-	Kinds    = append(slices.Clone(strimzi.Kinds), surroundings.KoperatorCluster)
+	Clusters   = []surroundings.Kind{surroundings.StrimziKafka, surroundings.KoperatorCluster}
+	Kinds      = append(slices.Clone(strimzi.Kinds), surroundings.KoperatorCluster)
+	Connectors = []surroundings.Kind{strimzi.ConnectorKind}
 )
 
 // ManagerLabels holds a selector for the pods of each modeled operator.
 var ManagerLabels = []map[string]string{strimzi.OperatorLabels, koperator.ManagerLabels}
 
-// Config is Operator.Config for the resource of any operator.
-func Config(resource *document.Node) *broker.Config {
+// first returns the first answer of an operator that is not the zero value.
+func first[T comparable](ask func(Operator) T) (none T) {
 	for _, one := range all {
-		if config := one.Config(resource); config != nil {
-			return config
+		if answer := ask(one); answer != none {
+			return answer
 		}
 	}
-	return nil
+	return none
+}
+
+// Config is Operator.Config for the resource of any operator.
+func Config(resource *document.Node) *broker.Config {
+	return first(func(o Operator) *broker.Config { return o.Config(resource) })
 }
 
 // Describe is Operator.Describe for the resource of any operator.
 func Describe(ctx context.Context, resource surroundings.Object, namespace string, state surroundings.Surroundings) operated.Model {
-	for _, one := range all {
-		if m := one.Describe(ctx, resource, namespace, state); m != nil {
-			return m
-		}
-	}
-	return nil
+	return first(func(o Operator) operated.Model { return o.Describe(ctx, resource, namespace, state) })
 }
 
 // ManagerIn is Operator.ManagerIn for any operator.
 func ManagerIn(object surroundings.Object, namespace string) operated.Manager {
+	return first(func(o Operator) operated.Manager { return o.ManagerIn(object, namespace) })
+}
+
+// ManagerOfChart is Operator.ManagerOfChart for any operator.
+func ManagerOfChart(chart, namespace string, values []byte) []byte {
 	for _, one := range all {
-		if found := one.ManagerIn(object, namespace); found != nil {
-			return found
+		if manifest := one.ManagerOfChart(chart, namespace, values); manifest != nil {
+			return manifest
 		}
 	}
 	return nil
 }
 
-// ClusterOf returns the name of the modeled resource that a pod belongs to, or "".
-func ClusterOf(pod *document.Node) string {
-	return cmp.Or(strimzi.ClusterOf(pod), pod.At("metadata", "labels", koperator.ClusterLabel).Text())
+// ParentOf is Operator.ParentOf for any operator.
+func ParentOf(object *document.Node) operated.Parent {
+	return first(func(o Operator) operated.Parent { return o.ParentOf(object) })
+}
+
+// ParentAt is Operator.ParentAt for any operator.
+func ParentAt(address string) operated.Parent {
+	return first(func(o Operator) operated.Parent { return o.ParentAt(address) })
 }
 
 // Unchecked returns what is not checked for a resource that runs Kafka or ZooKeeper under an operator
@@ -90,13 +110,24 @@ func Unchecked(resource *document.Node) string {
 	}
 }
 
-// podsOnly is an operator whose brokers are only known from their pods.
+// podsOnly is an operator whose brokers are only known from their pods. Others embed it for the questions
+// that do not apply to them.
 type podsOnly struct{}
 
-func (podsOnly) Config(*document.Node) *broker.Config { return nil }
+func (podsOnly) Config(*document.Node) *broker.Config                   { return nil }
+func (podsOnly) ManagerIn(surroundings.Object, string) operated.Manager { return nil }
+func (podsOnly) ManagerOfChart(string, string, []byte) []byte           { return nil }
+func (podsOnly) ParentOf(*document.Node) operated.Parent                { return operated.Parent{} }
+func (podsOnly) ParentAt(string) operated.Parent                        { return operated.Parent{} }
+func (podsOnly) ManagesACLs(*document.Node) bool                        { return false }
+func (podsOnly) StopsAt(access.Binding) bool                            { return false }
+func (podsOnly) HasStopped(*document.Node) bool                         { return false }
+func (podsOnly) RevealedBy(string) bool                                 { return false }
 
 func (podsOnly) Describe(context.Context, surroundings.Object, string, surroundings.Surroundings) operated.Model {
 	return nil
 }
 
-func (podsOnly) ManagerIn(surroundings.Object, string) operated.Manager { return nil }
+func (podsOnly) UserOperator(context.Context, *document.Node, string, surroundings.Surroundings) *strimzi.UserOperator {
+	return nil
+}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"strings"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
@@ -95,6 +96,33 @@ func (strimziOperator) ManagerIn(object surroundings.Object, namespace string) o
 		return found
 	}
 	return nil
+}
+
+func (strimziOperator) ManagerOfChart(chart, namespace string, values []byte) []byte {
+	return strimzi.OperatorOfChart(chart, namespace, values)
+}
+
+func (strimziOperator) ParentAt(address string) operated.Parent {
+	if name := strimzi.ClusterAt(address); name != "" {
+		return strimzi.Parent(surroundings.StrimziKafka, name)
+	}
+	return operated.Parent{}
+}
+
+func (strimziOperator) UserOperator(ctx context.Context, resource *document.Node, namespace string, state surroundings.Surroundings) *strimzi.UserOperator {
+	return strimzi.ReadUserOperator(ctx, resource, namespace, state)
+}
+
+func (strimziOperator) ParentOf(object *document.Node) operated.Parent {
+	return strimzi.ParentOf(object)
+}
+func (strimziOperator) ManagesACLs(resource *document.Node) bool {
+	return strimzi.ManagesACLs(resource)
+}
+func (strimziOperator) StopsAt(b access.Binding) bool       { return !strimzi.CanRead(b) }
+func (strimziOperator) HasStopped(user *document.Node) bool { return strimzi.LacksACLCache(user) }
+func (strimziOperator) RevealedBy(listener string) bool {
+	return listener == strimzi.ReplicationListener
 }
 
 // fieldValue returns the value of a scalar field, which may be nil.

@@ -72,7 +72,7 @@ func (r *Recorder) newGroup(ctx context.Context, p Pods, pod *document.Node) *gr
 		g.node = topology.NodeOf(ctx, w, r.state)
 	case p.Role == ZooKeeper:
 		g.zooKeeper = w
-	case operator.ClusterOf(pod) != "" && p.Owner.Kind != surroundings.Deployment.Name:
+	case operator.ParentOf(pod).Name != "" && p.Owner.Kind != surroundings.Deployment.Name:
 	case p.Owner.Kind == surroundings.StatefulSet.Name:
 		g.Labels = document.View(slices.DeleteFunc(p.Labels.Entries(), func(label *document.Node) bool { return label.Key != mesh.TunnelLabel })...)
 	default:

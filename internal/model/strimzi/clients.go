@@ -10,15 +10,6 @@ import (
 // ConnectorKind is the kind of a connector, which runs in the pods of a KafkaConnect.
 var ConnectorKind = surroundings.Kind{Group: surroundings.StrimziConnect.Group, Name: "KafkaConnector"}
 
-// ConnectOf returns the name of the KafkaConnect that a pod belongs to, or "".
-func ConnectOf(pod *document.Node) string {
-	labels := pod.At("metadata", "labels")
-	if labels.Get(kindLabel).Text() != surroundings.StrimziConnect.Name {
-		return ""
-	}
-	return labels.Get(ClusterLabel).Text()
-}
-
 // ConnectorConfigs returns the config of each connector in a KafkaMirrorMaker2.
 func ConnectorConfigs(resource *document.Node) (all []*document.Node) {
 	for _, mirror := range resource.At("spec", "mirrors").Items() {

@@ -22,14 +22,6 @@ const (
 	AllTokens = "system:serviceaccount:.*"
 )
 
-// PatternFor returns the pattern that matches a principal and the other service accounts of its kind.
-func PatternFor(principal string) string {
-	if strings.HasPrefix(principal, "User:"+strings.TrimSuffix(AllTokens, ".*")) {
-		return AllTokens
-	}
-	return AllServiceAccounts
-}
-
 // ManagesACLs reports whether a Kafka resource has a User Operator that deletes the ACLs of
 // users without a KafkaUser.
 func ManagesACLs(kafka *document.Node) bool {

@@ -1,10 +1,12 @@
 package strimzi
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/operated"
+	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // The labels that the operator puts on pods.
@@ -24,6 +26,29 @@ var OperatorLabels = map[string]string{kindLabel: "cluster-operator"}
 
 // poolLabels differ between the node pools of a cluster.
 var poolLabels = []string{poolLabel, podSetLabel, brokerLabel, controllerLabel}
+
+// Parent describes a resource of one of the Kinds as the parent of other objects.
+func Parent(kind surroundings.Kind, name string) operated.Parent {
+	return operated.Parent{
+		Kind: kind, Name: name, Label: ClusterLabel, MayManageACLs: kind == surroundings.StrimziKafka,
+		Product: product, Inputs: "the Kafka resource %s and its KafkaNodePools",
+	}
+}
+
+// ParentOf returns the parent of a pod, or of a KafkaUser, KafkaConnector or another of Strimzi's resources.
+func ParentOf(object *document.Node) operated.Parent {
+	name, own := ClusterOf(object), surroundings.KindOf(object)
+	switch labeled := (surroundings.Kind{Group: surroundings.StrimziKafka.Group, Name: object.At("metadata", "labels", kindLabel).Text()}); {
+	case own == ConnectorKind:
+		return Parent(surroundings.StrimziConnect, name)
+	case labeled != surroundings.StrimziKafka && slices.Contains(Kinds, labeled):
+		return Parent(labeled, name)
+	case name != "" || own.Group == labeled.Group:
+		return Parent(surroundings.StrimziKafka, name)
+	default:
+		return operated.Parent{}
+	}
+}
 
 // Selector returns the labels that select all pods of a component.
 func (m *Model) Selector(component operated.Component) *document.Node {

@@ -23,6 +23,8 @@ const (
 	Bridge      operated.Component = "kafka-bridge"
 )
 
+const product = "Strimzi"
+
 // The kinds of workload that hold the pods.
 const podSet, deployment = "StrimziPodSet", "Deployment"
 
@@ -71,7 +73,7 @@ func Describe(ctx context.Context, resource surroundings.Object, namespace strin
 	}
 	m := &Model{Layout: operated.Layout{
 		Resource: resource, Object: workload.Identify(resource.Root),
-		Terms: operated.Terms{Product: "Strimzi", Manager: "the Cluster Operator", SelectBy: []string{NameLabel}},
+		Terms: operated.Terms{Product: product, Manager: "the Cluster Operator", SelectBy: []string{NameLabel}},
 	}}
 	m.Object.Namespace = cmp.Or(m.Object.Namespace, namespace)
 	for _, row := range components {

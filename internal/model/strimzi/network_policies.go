@@ -13,12 +13,7 @@ import (
 // policyVariable turns the generation of NetworkPolicies off if it is false.
 const policyVariable = "STRIMZI_NETWORK_POLICY_GENERATION"
 
-// InferredAnnotation marks a policy that is in no manifest. Its value is the assumption that it rests on.
-// The API server would reject this key, so no real object has it.
-const (
-	InferredAnnotation = "inferred from"
-	inference          = "Strimzi generates NetworkPolicies; its Helm value generateNetworkPolicy or " + policyVariable + " turns that off"
-)
+const inference = "Strimzi generates NetworkPolicies; its Helm value generateNetworkPolicy or " + policyVariable + " turns that off"
 
 // NetworkPolicies returns the policies that the operator creates for the Kafka nodes and ZooKeeper
 // servers, without the rules for metrics and JMX. It returns none if a visible operator has turned
@@ -78,7 +73,7 @@ func ingressRule(port int, peers ...*document.Node) *document.Node {
 
 func (m *Model) networkPolicy(component operated.Component, rules ...*document.Node) surroundings.Object {
 	metadata := document.View(operated.Text("name", m.Object.Name+"-network-policy-"+string(component)), operated.Text("namespace", m.Object.Namespace),
-		document.View(operated.Text(InferredAnnotation, inference)).WithKey("annotations"))
+		document.View(operated.Text(operated.InferredAnnotation, inference)).WithKey("annotations"))
 	spec := document.View(selectorOf("podSelector", m.Selector(component).Entries()...), listOf("ingress", rules...))
 	return surroundings.Object{Root: document.View(operated.Text("apiVersion", "networking.k8s.io/v1"), operated.Text("kind", "NetworkPolicy"), metadata.WithKey("metadata"), spec.WithKey("spec"))}
 }

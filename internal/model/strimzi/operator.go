@@ -10,15 +10,14 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // Operator is a Cluster Operator: its Deployment, or one of its pods.
 type Operator struct {
-	surroundings.Object
-	// Namespace is empty if neither the object nor the caller names one.
-	Namespace      string
+	operated.Installed
 	Pod, Container *document.Node
 }
 
@@ -33,7 +32,7 @@ func ReadOperator(object surroundings.Object, namespace string) *Operator {
 	if w == nil {
 		return nil
 	}
-	return &Operator{Object: object, Namespace: w.Object.Namespace, Pod: w.Pod, Container: commands[0].Container}
+	return &Operator{Installed: operated.Installed{Object: object, Namespace: w.Object.Namespace}, Pod: w.Pod, Container: commands[0].Container}
 }
 
 // Operators returns the visible Cluster Operators that are known to watch a namespace.
@@ -49,6 +48,11 @@ func Operators(ctx context.Context, around surroundings.Surroundings, namespace 
 		}
 	}
 	return all
+}
+
+// Managers returns those that are known to reconcile a resource in a namespace.
+func Managers(ctx context.Context, around surroundings.Surroundings, resource *document.Node, namespace string) []Operator {
+	return slices.DeleteFunc(Operators(ctx, around, namespace), func(o Operator) bool { return !o.Manages(resource, namespace) })
 }
 
 // Watches reports whether the operator is known to watch a namespace.

@@ -1,8 +1,6 @@
 package strimzi
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -10,40 +8,16 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// ErrUnreadableACL explains why an ACL must not exist where a User Operator manages ACLs.
-var ErrUnreadableACL = errors.New("the User Operator of Strimzi cannot read ACLs on delegation tokens, users or two-phase commits, and a single one stops it from reconciling any KafkaUser")
-
-// CheckACL returns ErrUnreadableACL for an ACL that a KafkaUser cannot express. The operator's cache
+// CanRead reports whether the User Operator can load an ACL, which needs a KafkaUser form. Its cache
 // converts the ACLs of all User principals, also of those that it is told to ignore (AclCache).
-func CheckACL(b access.Binding) error {
+func CanRead(b access.Binding) bool {
 	if !strings.HasPrefix(b.Principal, "User:") {
-		return nil
+		return true
 	}
 	// Only the resource type and the operation matter.
 	b.Name, b.Prefixed, b.Host = access.ClusterName, false, access.Anywhere
-	if _, err := access.UserRule(b); err != nil {
-		return ErrUnreadableACL
-	}
-	return nil
-}
-
-// UnreadableACLs summarizes the ACLs of a cluster that CheckACL rejects.
-type UnreadableACLs struct {
-	Count int `json:"count"`
-	// First holds up to three of them, quoted.
-	First []string `json:"first"`
-}
-
-// FindUnreadable returns the zero value if the operator can read all of the ACLs.
-func FindUnreadable(acls []access.Binding) (found UnreadableACLs) {
-	const listed = 3
-	acls = slices.DeleteFunc(slices.Clone(acls), func(b access.Binding) bool { return CheckACL(b) == nil })
-	slices.SortFunc(acls, access.Binding.Compare)
-	for _, b := range acls[:min(len(acls), listed)] {
-		found.First = append(found.First, fmt.Sprintf("%.300q", b))
-	}
-	found.Count = len(acls)
-	return found
+	_, err := access.UserRule(b)
+	return err == nil
 }
 
 // LacksACLCache reports whether a KafkaUser's status shows that the operator could not load the ACLs

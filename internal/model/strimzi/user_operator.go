@@ -3,6 +3,7 @@ package strimzi
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
@@ -49,6 +50,20 @@ func (o *UserOperator) Spares(principal string) bool {
 	default:
 		return o.ignored.Ignores(strings.TrimPrefix(name, "CN=")) == mesh.Yes
 	}
+}
+
+// Objection returns why ACLs must not be written for a principal that the operator does not spare, or nil.
+// kafka names its Kafka resource.
+func (o *UserOperator) Objection(kafka, principal string) error {
+	if o.Spares(principal) {
+		return nil
+	}
+	pattern := AllServiceAccounts
+	if strings.HasPrefix(principal, "User:"+strings.TrimSuffix(AllTokens, ".*")) {
+		pattern = AllTokens
+	}
+	return fmt.Errorf("the User Operator of Kafka %s may delete the ACLs of %s; on Strimzi 0.48 or later, write %s as a plain value that matches it, as %s does for service accounts",
+		kafka, principal, IgnoredUsersVariable, pattern)
 }
 
 // OwnSuperUsers returns the super users that Strimzi adds for its components

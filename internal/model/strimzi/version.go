@@ -89,12 +89,10 @@ type Version struct {
 func InferVersion(ctx context.Context, resource *document.Node, namespace string, around surroundings.Surroundings) Version {
 	status := statusOf(ctx, resource, namespace, around)
 	var all, userOperator []evidence
-	for _, operator := range Operators(ctx, around, namespace) {
-		if operator.Manages(resource, namespace) {
-			all = append(all, fromImage("the Cluster Operator's image", operator.Container.Get("image"))...)
-			userOperator = append(userOperator, fromImage("the User Operator's default image",
-				document.EnvEntry(operator.Container, "STRIMZI_DEFAULT_USER_OPERATOR_IMAGE").Get("value"))...)
-		}
+	for _, operator := range Managers(ctx, around, resource, namespace) {
+		all = append(all, fromImage("the Cluster Operator's image", operator.Container.Get("image"))...)
+		userOperator = append(userOperator, fromImage("the User Operator's default image",
+			document.EnvEntry(operator.Container, "STRIMZI_DEFAULT_USER_OPERATOR_IMAGE").Get("value"))...)
 	}
 	all = append(all, fromStatus(status)...)
 	// A pinned Kafka image stays behind when the operator is upgraded, so exact evidence takes precedence.

@@ -2,6 +2,7 @@ package entrypoint
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -9,14 +10,67 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // routerPort is the port that Strimzi expects of ingress controllers and routers.
 const routerPort = 443
 
-// OfListener returns the entry points that Strimzi creates for one Service of a listener: that of a broker
+// Created is what an operator creates to expose one listener of a broker.
+type Created struct {
+	// Service selects only that broker. It is empty for a listener inside the cluster.
+	Service  string
+	NodePort bool
+}
+
+// CreatedFor returns that for a pod of a cluster. ok is false unless resource declares a listener on the port.
+func CreatedFor(resource *document.Node, cluster, pod string, port int) (c Created, ok bool) {
+	for _, l := range listeners(resource) {
+		if l.Port == port {
+			if !l.InCluster() {
+				c = Created{l.ServiceOf(cluster, pod), l.Type == "nodeport"}
+			}
+			return c, true
+		}
+	}
+	return c, false
+}
+
+func listeners(resource *document.Node) []strimzi.Listener {
+	if surroundings.KindOf(resource) != surroundings.StrimziKafka {
+		return nil
+	}
+	return strimzi.Listeners(resource)
+}
+
+// Collector gathers the entry points that operators create for brokers, once for each Service.
+type Collector struct {
+	Points []*Point
+	seen   map[[2]string]bool
+}
+
+// Add adds those of one pod of a cluster, and those of the cluster's bootstrap Services.
+func (c *Collector) Add(ctx context.Context, state surroundings.Surroundings, resource surroundings.Object, cluster verdict.Object, pod string) {
+	if c.seen == nil {
+		c.seen = map[[2]string]bool{}
+	}
+	for _, l := range listeners(resource.Root) {
+		for _, pod := range []string{"", pod} {
+			name := l.ServiceOf(cluster.Name, pod)
+			if l.InCluster() || c.seen[[2]string{cluster.Namespace, name}] {
+				continue
+			}
+			c.seen[[2]string{cluster.Namespace, name}] = true
+			if service, known := state.Object(ctx, surroundings.Service, cluster.Namespace, name); known == surroundings.Found {
+				c.Points = append(c.Points, ofListener(resource, l, pod, mesh.Host{Service: service, Namespace: cluster.Namespace, Name: name})...)
+			}
+		}
+	}
+}
+
+// ofListener returns the entry points that Strimzi creates for one Service of a listener: that of a broker
 // pod, or the bootstrap Service if pod is empty. It returns none if the Service itself declares them.
-func OfListener(kafka surroundings.Object, l strimzi.Listener, pod string, service mesh.Host) []*Point {
+func ofListener(kafka surroundings.Object, l strimzi.Listener, pod string, service mesh.Host) []*Point {
 	configuration, own := l.Node.Get("configuration"), l.ServiceConfig(pod)
 	point := Point{Service: service, ServicePort: l.Port, In: kafka, Node: l.Node}
 	if kind, ok := map[string]Kind{"ingress": Ingress, "route": Route, "tlsroute": TLSRoute}[l.Type]; ok {

@@ -50,7 +50,7 @@ func Fix(ctx context.Context, m operated.Model, c *links.Connection, failed *lin
 		if c.From.Proxy.Mode() == mesh.AmbientMode || c.Server.Proxy.Mode() == mesh.AmbientMode {
 			return c.Fix + ", or " + permissive
 		}
-		if c.From.Proxy.Answer == mesh.No && operator.ClusterOf(c.From.Pod) == "" {
+		if c.From.Proxy.Answer == mesh.No && operator.ParentOf(c.From.Pod).Name == "" {
 			return fmt.Sprintf("restart %s with a sidecar, or %s", c.From.Object.Name, permissive)
 		}
 		return permissive

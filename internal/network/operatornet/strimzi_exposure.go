@@ -146,10 +146,8 @@ func ownAccounts(ctx context.Context, m *strimzi.Model, state surroundings.Surro
 	for _, name := range m.Accounts() {
 		all = append(all, account{m.Object.Namespace, name})
 	}
-	for _, manager := range strimzi.Operators(ctx, state, m.Object.Namespace) {
-		if manager.Manages(m.Resource.Root, m.Object.Namespace) {
-			all, managed = append(all, account{manager.Namespace, topology.ServiceAccount(manager.Pod)}), true
-		}
+	for _, manager := range strimzi.Managers(ctx, state, m.Resource.Root, m.Object.Namespace) {
+		all, managed = append(all, account{manager.Namespace, topology.ServiceAccount(manager.Pod)}), true
 	}
 	return all, managed
 }

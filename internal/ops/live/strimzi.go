@@ -9,15 +9,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
-	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 )
 
 // HasUserOperator reports whether Strimzi runs the cluster, with a User Operator that manages ACLs.
 // For that it gets the Kafka resource.
 func (c *Cluster) HasUserOperator(ctx context.Context) (bool, error) {
-	name := strimzi.ClusterOf(c.Brokers[0].Root)
-	if name == "" {
+	parent := operator.ParentOf(c.Brokers[0].Root)
+	if !parent.MayManageACLs {
 		return false, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
@@ -27,14 +26,14 @@ func (c *Cluster) HasUserOperator(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	resource := &unstructured.Unstructured{}
-	mapping, err := reader.RESTMapper().RESTMapping(schema.GroupKind{Group: surroundings.StrimziKafka.Group, Kind: surroundings.StrimziKafka.Name})
+	mapping, err := reader.RESTMapper().RESTMapping(schema.GroupKind{Group: parent.Kind.Group, Kind: parent.Kind.Name})
 	if err == nil {
 		resource.SetGroupVersionKind(mapping.GroupVersionKind)
-		err = reader.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: name}, resource)
+		err = reader.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: parent.Name}, resource)
 	}
 	if err != nil {
-		return false, fmt.Errorf("reading Kafka %s/%s: %w", c.Namespace, name, err)
+		return false, fmt.Errorf("reading Kafka %s/%s: %w", c.Namespace, parent.Name, err)
 	}
 	root, err := kube.Tree(resource)
-	return err == nil && strimzi.ManagesACLs(root), err
+	return err == nil && operator.ManagesACLs(root), err
 }

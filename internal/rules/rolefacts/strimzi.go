@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
-	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -29,7 +29,7 @@ func userOperators(ctx context.Context, state surroundings.Surroundings, role *k
 	for _, namespace := range kafkaNamespaces {
 		resources, _ := state.Objects(ctx, surroundings.StrimziKafka, namespace) // the controller withholds the ACL either way
 		for _, resource := range resources {
-			if strimzi.ManagesACLs(resource.Root) {
+			if operator.ManagesACLs(resource.Root) {
 				all = append(all, facts.HomeOf(resource, namespace).Name)
 			}
 		}
@@ -41,7 +41,7 @@ func userOperators(ctx context.Context, state surroundings.Surroundings, role *k
 // which a Role in a namespace can grant it. The latter may be empty.
 func findUnreadable(acls []access.Binding, namespace string, operators func() []verdict.Object) (permission, kafka string) {
 	for _, b := range acls {
-		if b.Principal = cmp.Or(b.Principal, access.Everybody); restapi.Is(b) || strimzi.CheckACL(b) == nil {
+		if b.Principal = cmp.Or(b.Principal, access.Everybody); restapi.Is(b) || operator.CheckACL(b) == nil {
 			continue
 		}
 		text := fmt.Sprintf("%s on %s", b.Operation, b.Pattern)
