@@ -115,7 +115,7 @@ linters:
             - { pkg: github.com/sluice-dev/sluice/companions, desc: facts must not depend on their consumers }
             - { pkg: github.com/sluice-dev/sluice/mutators, desc: facts must not depend on their consumers }
         engine:
-          files: ["${config-path}/{catalogue,companions,document,facts,links,mesh,mutators,operators,pipeline,policies,script,settings,surroundings,verdict,workload}/**/*.go", "!$test"]
+          files: ["${config-path}/{catalogue,companions,document,facts,links,mesh,mutators,operators,policies,script,settings,surroundings,verdict,workload}/**/*.go", "!$test"]
           deny:
             - { pkg: github.com/sluice-dev/sluice/cli, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/internal/cli, desc: the engine must not import an entry point }
@@ -123,6 +123,7 @@ linters:
             - { pkg: github.com/sluice-dev/sluice/audit, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/report, desc: only entry points write reports }
             - { pkg: github.com/sluice-dev/sluice/pipeline, desc: only entry points call the pipeline }
+            - { pkg: github.com/sluice-dev/sluice/internal/system, desc: only entry points call the pipeline }
             - { pkg: github.com/sluice-dev/sluice/internal/ops, desc: the engine must not operate on a cluster }
         # The domains in internal/. A rule applies to its own layer and all before it.
         internal-base:
@@ -172,10 +173,14 @@ linters:
           deny:
             - { pkg: github.com/sluice-dev/sluice/companions, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/policies, desc: a later layer }
-            - { pkg: github.com/sluice-dev/sluice/pipeline, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/internal/system, desc: a later layer }
+        internal-system:
+          files: ["${config-path}/internal/{model,network,meshid,acl,rules,system}/**.go", "!$test"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/pipeline, desc: it only wraps internal/system for released callers }
             - { pkg: github.com/sluice-dev/sluice/internal/ops, desc: a later layer }
         internal-ops:
-          files: ["${config-path}/internal/{model,network,meshid,acl,rules,ops}/**.go", "!$test"]
+          files: ["${config-path}/internal/{model,network,meshid,acl,rules,system,ops}/**.go", "!$test"]
           deny:
             - { pkg: github.com/sluice-dev/sluice/internal/demo, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/audit, desc: a later layer }

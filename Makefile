@@ -165,7 +165,7 @@ concurrent = $(sort $(dir $(shell git grep -lE '^\s+go [a-z]|\.Go.func|sync\.(Ma
 .PHONY: race
 race: export CGO_ENABLED := 1
 race: ## Run the concurrent packages' tests under the race detector; needs a C compiler
-	$(GO) test -race -vet=off -short $(addprefix ./,$(concurrent)) ./pipeline
+	$(GO) test -race -vet=off -short $(addprefix ./,$(concurrent)) ./pipeline ./internal/system/pipeline
 
 include test/assets.mk test/cluster.mk principal/principal.mk
 

@@ -13,9 +13,9 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/ops/health"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -64,7 +64,7 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 			return
 		}
 		connections = slices.DeleteFunc(slices.Clone(connections), c.isElsewhere)
-		if !member.IsServer() && slices.ContainsFunc(connections, func(one *pipeline.Connection) bool { return one.Server != nil && len(one.Server.Ports) > 0 }) {
+		if !member.IsServer() && slices.ContainsFunc(connections, func(one *graph.Connection) bool { return one.Server != nil && len(one.Server.Ports) > 0 }) {
 			r.ClientModes = r.ClientModes.plus(member.Proxy.Mode())
 		}
 		for _, one := range append(connections, slices.DeleteFunc(network.DuringRestart(ctx, member), c.isElsewhere)...) {
@@ -91,7 +91,7 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 }
 
 // reportUnoperated notes the clusters whose operator's connection could not be traced.
-func (r *Report) reportUnoperated(c *Cluster, network *pipeline.Network) {
+func (r *Report) reportUnoperated(c *Cluster, network *graph.Network) {
 	for _, resource := range network.Unoperated() {
 		if slices.ContainsFunc(operator.Clusters, func(kind surroundings.Kind) bool { return kind.Name == resource.Kind }) && c.covers(resource.Namespace) {
 			r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info,
@@ -101,22 +101,22 @@ func (r *Report) reportUnoperated(c *Cluster, network *pipeline.Network) {
 }
 
 // isElsewhere reports whether neither end of a connection is in an audited namespace.
-func (c *Cluster) isElsewhere(one *pipeline.Connection) bool {
+func (c *Cluster) isElsewhere(one *graph.Connection) bool {
 	return !c.covers(one.From.Object.Namespace) && (one.Server == nil || !c.covers(one.Server.Object.Namespace))
 }
 
 // managesKafka is true for an operator and the Roles controller. A Kafka cluster depends on their
 // connections, wherever they run.
-func managesKafka(member *pipeline.Member) bool {
+func managesKafka(member *graph.Member) bool {
 	return operator.ManagerIn(member.In, "") != nil || member.Pod.At("metadata", "labels", "app.kubernetes.io/name").Text() == clientconfig.ControllerApp
 }
 
-func (r *Report) addConnection(c *pipeline.Connection) {
+func (r *Report) addConnection(c *graph.Connection) {
 	r.Connections = append(r.Connections, Connection{c.From.Object, c.From.Proxy.Mode(), c.To, c.Server.Object, c.Answer, c.Because, c.Fix, c.Principal, c.Rule})
 }
 
 // noteKafkaClient records a connection for the graph, unless it is between the parts of a cluster.
-func (r *Report) noteKafkaClient(ctx context.Context, c *Cluster, state surroundings.Surroundings, one *pipeline.Connection, principal string) {
+func (r *Report) noteKafkaClient(ctx context.Context, c *Cluster, state surroundings.Surroundings, one *graph.Connection, principal string) {
 	noted := flow.Connection{From: one.From.Object, To: one.To, Principal: principal, Because: one.Because, Answer: one.Answer}
 	switch server := one.Server; {
 	case one.Rule != "":

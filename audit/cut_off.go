@@ -12,8 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/internal/ops/restart"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -32,7 +32,7 @@ func (b *blockedSearch) checkModeChanges(ctx context.Context) (warnings map[verd
 		return nil, fmt.Errorf("checking the pods that change their mesh mode: %w", err)
 	}
 	var owners []verdict.Object
-	changes, peers, clients := map[verdict.Object]*modeChange{}, map[verdict.Object][]*pipeline.Connection{}, map[verdict.Object][]*pipeline.Connection{}
+	changes, peers, clients := map[verdict.Object]*modeChange{}, map[verdict.Object][]*graph.Connection{}, map[verdict.Object][]*graph.Connection{}
 	for _, member := range after.Members {
 		change, owner := b.changes[workload.Identify(member.In.Root)], workload.OwnerOf(member.In.Root)
 		if change == nil {
@@ -69,7 +69,7 @@ func (b *blockedSearch) checkModeChanges(ctx context.Context) (warnings map[verd
 }
 
 // restarted returns the network after the mode changes, with the present one as its origin.
-func (b *blockedSearch) restarted(ctx context.Context) (*pipeline.Network, error) {
+func (b *blockedSearch) restarted(ctx context.Context) (*graph.Network, error) {
 	// One pod of each group stands apart, so that a workload can be in two modes at once.
 	first := map[string]verdict.Object{}
 	inputs, err := b.cluster.readNetwork(ctx, b.settings, func(pod *document.Node) string {
@@ -103,7 +103,7 @@ func (b *blockedSearch) restarted(ctx context.Context) (*pipeline.Network, error
 }
 
 // describeCuts lists the connections with the given answer, with the ports that have one cause together.
-func describeCuts(all []*pipeline.Connection, answer mesh.Answer) string {
+func describeCuts(all []*graph.Connection, answer mesh.Answer) string {
 	type cause struct{ from, to, because, fix string }
 	var causes []cause
 	ports := map[cause][]int{}

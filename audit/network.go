@@ -13,7 +13,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/unwatched"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -42,7 +43,7 @@ const podsElsewhereUnread = "the pods of other namespaces were not read, so conn
 
 // Network builds the connection graph of the running cluster. It has the pods of all namespaces if they
 // may be listed, because a connection depends on both ends. A kind that cannot be listed is a gap in its state.
-func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.Network, error) {
+func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*graph.Network, error) {
 	inputs, err := c.readNetwork(ctx, s, meshVariant)
 	if err != nil {
 		return nil, err
@@ -99,8 +100,8 @@ func (c *Cluster) readNetwork(ctx context.Context, s settings.Settings, variant 
 	return &networkInputs{s, state, requests, unlisted}, nil
 }
 
-func (in *networkInputs) build(ctx context.Context) (*pipeline.Network, error) {
-	network, err := pipeline.New(in.settings, in.state).Network(ctx, in.requests, nil, pipeline.Running)
+func (in *networkInputs) build(ctx context.Context) (*graph.Network, error) {
+	network, err := graph.New(ctx, pipeline.New(in.settings, in.state), in.requests, nil, graph.Running)
 	if err == nil {
 		network.Unlisted = append(network.Unlisted, in.unlisted...)
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/workload"
 )
 

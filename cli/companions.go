@@ -14,7 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -194,7 +195,7 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	}
 	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files, remote: remote}
 	all.files.Described, all.files.Clients = review.Described, clients
-	unchanged := newImpact(a, inputs, pipeline.Whole)
+	unchanged := newImpact(a, inputs, graph.Whole)
 	all.gap = unread.First(review.Unread(), (*unread.Scope).MayHideClients)
 	withRoles := restserver.WithRoles(ctx, aclinput.RESTRoles(ctx, a, review, inputs, cluster))
 	for _, in := range inputs {
@@ -278,7 +279,7 @@ func (b *companionWriter) addPlaintextRules(ctx context.Context, r *app.Review, 
 	if !r.Has(surroundings.DestinationRule) {
 		return nil // no rule can force mTLS on them
 	}
-	network, _, err := r.Network(ctx, inputs, pipeline.Part)
+	network, _, err := r.Network(ctx, inputs, graph.Part)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,8 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -74,7 +75,7 @@ func (b *companionWriter) protectOthers(ctx context.Context, own *app.Environmen
 			}
 			return ""
 		})
-		if err := cmp.Or(err, b.withholdHarmful(ctx, newImpact(b.App, other.Inputs(), pipeline.Whole), shares)); err != nil {
+		if err := cmp.Or(err, b.withholdHarmful(ctx, newImpact(b.App, other.Inputs(), graph.Whole), shares)); err != nil {
 			return err
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/discovery"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/report"
 )
 
@@ -72,7 +72,7 @@ func listEnvironments(ctx context.Context, a *app.App, arguments []string, asJSO
 		if err != nil {
 			return err
 		}
-		_, failed, err := review.Network(ctx, inputs, pipeline.Part)
+		_, failed, err := review.Network(ctx, inputs, graph.Part)
 		if err != nil {
 			return err
 		}

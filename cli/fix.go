@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/cli/app"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -67,7 +67,7 @@ func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixa
 	if err != nil || len(fixes) == 0 {
 		return nil, err
 	}
-	unchanged := newImpact(c.App, c.inputs(ctx, arguments), pipeline.Whole)
+	unchanged := newImpact(c.App, c.inputs(ctx, arguments), graph.Whole)
 	unchanged.renders = true
 	byFile := func(chosen []int) (files []*fixable) {
 		for _, i := range chosen {

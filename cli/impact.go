@@ -10,9 +10,9 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -21,7 +21,7 @@ import (
 type impact struct {
 	app    *app.App
 	inputs []*app.Input
-	extent pipeline.Extent
+	extent graph.Extent
 	// renders is true if the inputs are the files of a repository, whose environments are traced.
 	renders bool
 	// originals holds the earlier content of files that have already been overwritten.
@@ -47,7 +47,7 @@ func (b brokenConnection) String() string {
 }
 
 // newImpact remembers the inputs, without consuming them. It prints no warnings, which the command has.
-func newImpact(a *app.App, inputs []*app.Input, extent pipeline.Extent) *impact {
+func newImpact(a *app.App, inputs []*app.Input, extent graph.Extent) *impact {
 	i := &impact{app: a.Quiet(), extent: extent, originals: map[string][]byte{}}
 	i.app.Judges = false
 	for _, in := range inputs {
@@ -60,7 +60,7 @@ func newImpact(a *app.App, inputs []*app.Input, extent pipeline.Extent) *impact 
 func (i *impact) of(ctx context.Context, contents map[string][]byte) (broken []brokenConnection, err error) {
 	if i.working == nil {
 		i.working = map[connectionKey]bool{}
-		err = i.trace(ctx, i.originals, func(key connectionKey, c *pipeline.Connection) {
+		err = i.trace(ctx, i.originals, func(key connectionKey, c *graph.Connection) {
 			if c.Answer != mesh.No {
 				i.working[key] = true
 			}
@@ -69,7 +69,7 @@ func (i *impact) of(ctx context.Context, contents map[string][]byte) (broken []b
 	if err != nil || len(i.working) == 0 {
 		return nil, err
 	}
-	err = i.trace(ctx, contents, func(key connectionKey, c *pipeline.Connection) {
+	err = i.trace(ctx, contents, func(key connectionKey, c *graph.Connection) {
 		if i.working[key] && c.Answer == mesh.No {
 			broken = append(broken, brokenConnection{key, c.Because})
 		}
@@ -77,7 +77,7 @@ func (i *impact) of(ctx context.Context, contents map[string][]byte) (broken []b
 	return broken, err
 }
 
-func (i *impact) trace(ctx context.Context, contents map[string][]byte, visit func(connectionKey, *pipeline.Connection)) error {
+func (i *impact) trace(ctx context.Context, contents map[string][]byte, visit func(connectionKey, *graph.Connection)) error {
 	var inputs []*app.Input
 	for _, in := range i.inputs {
 		inputs = append(inputs, new(*in))
@@ -92,7 +92,7 @@ func (i *impact) trace(ctx context.Context, contents map[string][]byte, visit fu
 	return err
 }
 
-func (i *impact) traceIn(ctx context.Context, environment string, inputs []*app.Input, contents map[string][]byte, visit func(connectionKey, *pipeline.Connection)) error {
+func (i *impact) traceIn(ctx context.Context, environment string, inputs []*app.Input, contents map[string][]byte, visit func(connectionKey, *graph.Connection)) error {
 	for _, name := range slices.Sorted(maps.Keys(contents)) {
 		at := slices.IndexFunc(inputs, func(in *app.Input) bool { return in.Name == name })
 		if at < 0 && !i.renders {
@@ -130,7 +130,7 @@ func (i *impact) traceIn(ctx context.Context, environment string, inputs []*app.
 
 // isProtected reports whether a connection is to Kafka or ZooKeeper, and one that should work. A policy is
 // meant to keep other clients off the ports that an operator reserves for itself, and names them.
-func isProtected(c *pipeline.Connection) bool {
+func isProtected(c *graph.Connection) bool {
 	if c.Server == nil || len(c.Server.Ports) == 0 {
 		return c.Protocol != links.OtherProtocol
 	}

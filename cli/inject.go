@@ -11,7 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/meshid/superusers"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -174,7 +174,7 @@ func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 	outcome.Count(problems)
 	to := in.sink(inputs)
 	// Admission is left out, because it would make the same changes to the original manifests.
-	unchanged := newImpact(in.App, inputs, pipeline.Part)
+	unchanged := newImpact(in.App, inputs, graph.Part)
 	patched := map[string][]byte{}
 	superUsers := superUserOutcome{requested: len(in.superUsers) > 0}
 	err = review.Run(superusers.Request(ctx, in.superUsers), inputs, func(result *app.ReviewedInput) error {

@@ -19,7 +19,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 )
 
 // MaxBody is the maximum size of a request body, in bytes. etcd accepts objects of 1.5 MiB, and the

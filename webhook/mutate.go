@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mutators"
-	"github.com/sluice-dev/sluice/pipeline"
 )
 
 // mutate patches only pods, because the owner of a StatefulSet would keep reverting changes to it.

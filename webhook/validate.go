@@ -4,8 +4,8 @@ import (
 	"context"
 	"log/slog"
 
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mutators"
-	"github.com/sluice-dev/sluice/pipeline"
 )
 
 // validate checks pods after all mutating webhooks have run, templates as their pods will look

@@ -15,7 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/identitychange"
 	"github.com/sluice-dev/sluice/internal/ops/live"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -181,7 +181,7 @@ func (f *identityFlags) target(ctx context.Context, a *app.App, arguments []stri
 	target := &identitychange.Target{
 		Namespace: chosen.Namespace, Names: chosen.Names, State: surroundings.WithSettings(state, settings.Mesh), Settings: settings, Out: a.Stdout,
 		Brokers: &liveBrokers{config, recogniser, chosen.String(), security, f.restart.listener},
-		Network: func(ctx context.Context) (*pipeline.Network, error) { return state.Network(ctx, settings) },
+		Network: func(ctx context.Context) (*graph.Network, error) { return state.Network(ctx, settings) },
 	}
 	if target.Restarter, err = f.restart.restarter(a, config, settings, f.restart.refuseModeChange(a, state, settings)); err != nil {
 		return nil, err

@@ -12,8 +12,8 @@ import (
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/charts"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mutators"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/verdict"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -57,7 +57,7 @@ func newHop(from links.Hop) hop {
 }
 
 // write prints the connections. single selects the step-by-step view, of the first connection if there are several.
-func (q *options) write(all []*pipeline.Connection, observed *observation, single bool) error {
+func (q *options) write(all []*graph.Connection, observed *observation, single bool) error {
 	switch {
 	case q.output == "json":
 		list := app.Array{To: q.Stdout, Opening: "[", Closing: "]\n"}
@@ -87,7 +87,7 @@ func (q *options) write(all []*pipeline.Connection, observed *observation, singl
 }
 
 // explainFirst prints a row for each connection, and the steps of the first, which has the worst answer.
-func (q *options) explainFirst(all []*pipeline.Connection) error {
+func (q *options) explainFirst(all []*graph.Connection) error {
 	if err := q.explain(all[0]); err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func (q *options) explainFirst(all []*pipeline.Connection) error {
 }
 
 // principalSuffix returns "as PRINCIPAL", or "" if the principal is unknown.
-func principalSuffix(one *pipeline.Connection) string {
+func principalSuffix(one *graph.Connection) string {
 	if one.Principal == "" {
 		return ""
 	}
@@ -109,7 +109,7 @@ func principalSuffix(one *pipeline.Connection) string {
 var marks = map[mesh.Answer]string{mesh.Yes: " ok", mesh.No: " NO", mesh.Unknown: " ??", "": " --"}
 
 // explain prints one connection step by step.
-func (q *options) explain(one *pipeline.Connection) error {
+func (q *options) explain(one *graph.Connection) error {
 	style := q.OutputStyle()
 	lead := string(one.Answer) + ":"
 	switch one.Answer {

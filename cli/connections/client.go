@@ -9,9 +9,9 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -20,19 +20,19 @@ const outside = "outside"
 
 // traced is a connection and the member that it starts from, which is nil for an external client.
 type traced struct {
-	*pipeline.Connection
-	member *pipeline.Member
+	*graph.Connection
+	member *graph.Member
 }
 
 // answerFor traces, probes and prints the connections of the client on the command line. What a probe
 // observes takes precedence for the exit code.
 func (q *options) answerFor(ctx context.Context, environments []*environment, asked question, outcome *app.Tally) (err error) {
 	var found []traced
-	var all []*pipeline.Connection
+	var all []*graph.Connection
 	for _, e := range environments {
 		own, failed := q.trace(ctx, e.Network, asked)
 		err = cmp.Or(err, failed) // a client need not be in every environment
-		warned := map[*pipeline.Member]bool{nil: true}
+		warned := map[*graph.Member]bool{nil: true}
 		first := len(all)
 		for _, one := range own {
 			found, all = append(found, one), append(all, one.Connection)
@@ -53,7 +53,7 @@ func (q *options) answerFor(ctx context.Context, environments []*environment, as
 	if len(all) == 0 {
 		return err
 	}
-	slices.SortStableFunc(all, func(a, b *pipeline.Connection) int { return links.Compare(a.Answer, b.Answer) })
+	slices.SortStableFunc(all, func(a, b *graph.Connection) int { return links.Compare(a.Answer, b.Answer) })
 	var observed *observation
 	if q.probe.enabled {
 		if len(all) > 1 {
@@ -71,7 +71,7 @@ func (q *options) answerFor(ctx context.Context, environments []*environment, as
 }
 
 // trace returns a connection for each of the client's workloads and addresses.
-func (q *options) trace(ctx context.Context, network *pipeline.Network, asked question) (all []traced, err error) {
+func (q *options) trace(ctx context.Context, network *graph.Network, asked question) (all []traced, err error) {
 	if asked.client == outside {
 		for _, to := range asked.addresses {
 			all = append(all, traced{Connection: network.Enter(ctx, to.Host, to.Port)})
@@ -107,7 +107,7 @@ func (q *options) trace(ctx context.Context, network *pipeline.Network, asked qu
 
 // configured returns the Kafka and ZooKeeper addresses in a workload's configuration, and an unknown
 // connection for each setting that cannot be read.
-func configured(ctx context.Context, network *pipeline.Network, members []*pipeline.Member) (addresses []app.Address, unreadable []traced, err error) {
+func configured(ctx context.Context, network *graph.Network, members []*graph.Member) (addresses []app.Address, unreadable []traced, err error) {
 	for _, member := range members {
 		connections, err := network.Connections(ctx, member)
 		if err != nil {
@@ -126,7 +126,7 @@ func configured(ctx context.Context, network *pipeline.Network, members []*pipel
 }
 
 // find returns the members of each workload that CLIENT names. Only a service account names several.
-func (q *options) find(members []*pipeline.Member, client string) (workloads [][]*pipeline.Member, err error) {
+func (q *options) find(members []*graph.Member, client string) (workloads [][]*graph.Member, err error) {
 	wanted, err := objectref.Parse(client, q.Namespace)
 	if err != nil {
 		return nil, fmt.Errorf("%s: no such file, and no client: %w", client, err)
@@ -135,7 +135,7 @@ func (q *options) find(members []*pipeline.Member, client string) (workloads [][
 	if len(q.files) == 0 {
 		preferred = q.connection.Cluster.Namespace()
 	}
-	found, err := objectref.Select(wanted, preferred, members, func(member *pipeline.Member) []verdict.Object {
+	found, err := objectref.Select(wanted, preferred, members, func(member *graph.Member) []verdict.Object {
 		if member.Pod == nil {
 			return member.Names()
 		}
@@ -147,13 +147,13 @@ func (q *options) find(members []*pipeline.Member, client string) (workloads [][
 	case len(found) > 0:
 	case wanted.IsAccount():
 		return nil, fmt.Errorf("found no workload with service account %s%s", wanted.Name, wanted.Where())
-	case wanted.Namespace != "" && !slices.ContainsFunc(members, func(member *pipeline.Member) bool { return member.Object.Namespace == wanted.Namespace }):
+	case wanted.Namespace != "" && !slices.ContainsFunc(members, func(member *graph.Member) bool { return member.Object.Namespace == wanted.Namespace }):
 		return nil, fmt.Errorf("workload %s not found: the input has no workloads%s", client, wanted.Where())
 	default:
 		return nil, fmt.Errorf("workload %s not found", client)
 	}
 	for _, member := range found {
-		at := slices.IndexFunc(workloads, func(own []*pipeline.Member) bool { return own[0].Named().String() == member.Named().String() })
+		at := slices.IndexFunc(workloads, func(own []*graph.Member) bool { return own[0].Named().String() == member.Named().String() })
 		if at < 0 {
 			at, workloads = len(workloads), append(workloads, nil)
 		}

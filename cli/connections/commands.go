@@ -13,8 +13,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 )
 
 // Commands returns the package's top-level commands.
@@ -28,11 +28,11 @@ type options struct {
 	output     string
 	probe      probeOptions
 	// environmentOf holds the environment of each connection, which is "" if there is only one.
-	environmentOf map[*pipeline.Connection]string
+	environmentOf map[*graph.Connection]string
 }
 
 func canConnectCommand(a *app.App) *cobra.Command {
-	q := &options{App: a, environmentOf: map[*pipeline.Connection]string{}}
+	q := &options{App: a, environmentOf: map[*graph.Connection]string{}}
 	command := &cobra.Command{
 		Use:   "can-connect [CLIENT [HOST:PORT,...]] [FILE...]",
 		Short: "Check whether a workload can reach Kafka through the mesh",
@@ -116,7 +116,7 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	if asked.client != "" {
 		return q.answerFor(ctx, environments, asked, &outcome)
 	}
-	var all []*pipeline.Connection
+	var all []*graph.Connection
 	for _, e := range environments {
 		own, err := q.connections(ctx, e.Network)
 		if err != nil {
@@ -134,17 +134,17 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	}
 	sortConnections(all)
 	err = q.write(all, nil, false)
-	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool {
+	return q.exit(slices.DeleteFunc(all, func(one *graph.Connection) bool {
 		return one.Answer == mesh.Unknown && (isOther(one) || leavesCluster(one))
 	}), &outcome, err)
 }
 
 // connections traces all that the members of a network make.
-func (q *options) connections(ctx context.Context, network *pipeline.Network) ([]*pipeline.Connection, error) {
+func (q *options) connections(ctx context.Context, network *graph.Network) ([]*graph.Connection, error) {
 	for _, message := range network.Unlisted {
 		q.Warn(errors.New("connections may be missing: " + message))
 	}
-	var all []*pipeline.Connection
+	var all []*graph.Connection
 	for _, member := range network.Members {
 		if len(q.files) == 0 && q.Namespace != "" && member.Named().Namespace != q.Namespace {
 			continue
@@ -160,7 +160,7 @@ func (q *options) connections(ctx context.Context, network *pipeline.Network) ([
 
 // exit returns err if it is set, or else the exit status. A failed connection takes precedence over
 // an unknown one.
-func (q *options) exit(all []*pipeline.Connection, outcome *app.Tally, err error) error {
+func (q *options) exit(all []*graph.Connection, outcome *app.Tally, err error) error {
 	if err != nil {
 		return err
 	}

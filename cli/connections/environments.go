@@ -9,9 +9,9 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -19,7 +19,7 @@ import (
 
 // environment is the connection graph of the cluster, or of one environment of the manifests.
 type environment struct {
-	*pipeline.Network
+	*graph.Network
 	// name is empty if there is no other.
 	name          string
 	unread        []unread.Item
@@ -49,7 +49,7 @@ func (q *options) environments(ctx context.Context) (all []*environment, problem
 		if err != nil {
 			return nil, nil, err
 		}
-		network, unreadable, err := review.Network(ctx, inputs, pipeline.Whole)
+		network, unreadable, err := review.Network(ctx, inputs, graph.Whole)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -66,7 +66,7 @@ func (q *options) environments(ctx context.Context) (all []*environment, problem
 var beyondPolicies = []verdict.Code{verdict.LinkNoPort, verdict.LinkNotListening, verdict.LinkReserved}
 
 // settle records the environment of connections, and makes those unknown that unread input could change.
-func (q *options) settle(e *environment, all ...*pipeline.Connection) {
+func (q *options) settle(e *environment, all ...*graph.Connection) {
 	for _, c := range all {
 		q.environmentOf[c] = e.name
 		if c.Answer == mesh.Unknown {
@@ -96,11 +96,11 @@ func (q *options) settle(e *environment, all ...*pipeline.Connection) {
 }
 
 // doubtDefinitions makes the connections of a client unknown if it is defined twice, and only one definition fails.
-func doubtDefinitions(ctx context.Context, network *pipeline.Network, all []*pipeline.Connection) {
+func doubtDefinitions(ctx context.Context, network *graph.Network, all []*graph.Connection) {
 	// KEDA's operator is a member once for each of its resources.
 	type client struct{ object, definedAs verdict.Object }
 	clientOf := func(end *links.End) client { return client{end.Object, workload.Identify(end.In.Root)} }
-	definitions := map[client][]*pipeline.Member{}
+	definitions := map[client][]*graph.Member{}
 	for _, member := range network.Members {
 		if member.In.Document != nil {
 			definitions[clientOf(member.End)] = append(definitions[clientOf(member.End)], member)
@@ -114,7 +114,7 @@ func doubtDefinitions(ctx context.Context, network *pipeline.Network, all []*pip
 		fails := map[*document.Document]bool{} // an operator's resource has several members
 		for _, member := range members {
 			own, _ := network.Connections(ctx, member) // tracing them for the answer has reported it
-			fails[member.In.Document] = fails[member.In.Document] || slices.ContainsFunc(own, func(c *pipeline.Connection) bool { return c.Answer == mesh.No && !isOther(c) })
+			fails[member.In.Document] = fails[member.In.Document] || slices.ContainsFunc(own, func(c *graph.Connection) bool { return c.Answer == mesh.No && !isOther(c) })
 		}
 		places := map[bool]string{}
 		for doc, failed := range fails {

@@ -6,18 +6,18 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // isOther reports whether a connection is neither to Kafka nor to ZooKeeper.
-func isOther(c *pipeline.Connection) bool { return c.Protocol == links.OtherProtocol }
+func isOther(c *graph.Connection) bool { return c.Protocol == links.OtherProtocol }
 
 // writeRows prints a table of connections. With merge, those of a client that differ only in the address share a row.
-func (q *options) writeRows(all []*pipeline.Connection, merge bool) error {
+func (q *options) writeRows(all []*graph.Connection, merge bool) error {
 	header, rows := []string{"ANSWER", "ENV", "FROM", "TO", "REASON"}, q.rows(all, merge)
 	if !slices.ContainsFunc(rows, func(row []string) bool { return row[1] != "" }) {
 		header = slices.Delete(header, 1, 2)
@@ -30,13 +30,13 @@ func (q *options) writeRows(all []*pipeline.Connection, merge bool) error {
 
 // leavesCluster reports whether only the listener of a host outside the cluster leaves a connection open.
 // No input can settle that, so it would fail every run.
-func leavesCluster(c *pipeline.Connection) bool {
+func leavesCluster(c *graph.Connection) bool {
 	at := slices.IndexFunc(c.Hops, func(hop links.Hop) bool { return hop.Answer != mesh.Yes })
 	return c.External && at >= 0 && c.Hops[at].Name == "listener"
 }
 
 // writeList prints a row for each connection to Kafka or ZooKeeper, and one line for all others.
-func (q *options) writeList(all []*pipeline.Connection) error {
+func (q *options) writeList(all []*graph.Connection) error {
 	if listed := slices.DeleteFunc(slices.Clone(all), isOther); len(listed) > 0 {
 		if err := q.writeRows(listed, true); err != nil {
 			return err
@@ -79,7 +79,7 @@ func formatAssumptions(assumptions []string) string {
 }
 
 // rows returns one row for the connections of a client that have the same server, port and result, in any environment.
-func (q *options) rows(all []*pipeline.Connection, merge bool) (rows [][]string) {
+func (q *options) rows(all []*graph.Connection, merge bool) (rows [][]string) {
 	type key struct {
 		from, server, service verdict.Object
 		port                  int
@@ -118,7 +118,7 @@ func abridge(names []string, shown int) string {
 }
 
 // summarizeOthers counts the other connections, and names the first that fails.
-func summarizeOthers(all []*pipeline.Connection) string {
+func summarizeOthers(all []*graph.Connection) string {
 	counts, seen, example := map[mesh.Answer]int{}, map[string]bool{}, ""
 	for _, one := range all {
 		name := one.From.Object.String() + " to " + one.To

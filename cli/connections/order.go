@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/pipeline"
 )
 
 // sortConnections sorts those to Kafka and ZooKeeper first, then failing before unknown ones, then by
 // client and address.
-func sortConnections(all []*pipeline.Connection) {
-	slices.SortStableFunc(all, func(a, b *pipeline.Connection) int {
+func sortConnections(all []*graph.Connection) {
+	slices.SortStableFunc(all, func(a, b *graph.Connection) int {
 		if isOther(a) != isOther(b) {
 			return map[bool]int{true: 1, false: -1}[isOther(a)]
 		}

@@ -17,9 +17,9 @@ import (
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/internal/network/probe/ephemeral"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/wait/target"
 	"github.com/sluice-dev/sluice/webhook"
 )
@@ -67,7 +67,7 @@ func (q *options) checkProbeFlags(asked question) error {
 }
 
 // observe probes the connection from a pod of the member.
-func (q *options) observe(ctx context.Context, from *pipeline.Member, one *pipeline.Connection) (*observation, error) {
+func (q *options) observe(ctx context.Context, from *graph.Member, one *graph.Connection) (*observation, error) {
 	to, err := target.Parse(one.To)
 	switch {
 	case err != nil:
@@ -140,7 +140,7 @@ func (q *options) probeImage(ctx context.Context, config *rest.Config, cluster *
 }
 
 // writeObservation prints an observation below the predicted steps.
-func (q *options) writeObservation(observed *observation, predicted *pipeline.Connection) error {
+func (q *options) writeObservation(observed *observation, predicted *graph.Connection) error {
 	lead := "observed " + string(observed.Answer) + ":"
 	if style := q.OutputStyle(); observed.Answer == mesh.Yes {
 		lead = style.Good(lead)

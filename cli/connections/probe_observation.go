@@ -9,9 +9,9 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/network/probe"
 	"github.com/sluice-dev/sluice/internal/network/probe/ephemeral"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 )
 
@@ -39,7 +39,7 @@ type observedStep struct {
 }
 
 // newObservation concludes from a report and the client's config whether the client can connect.
-func newObservation(result *ephemeral.Result, predicted *pipeline.Connection) *observation {
+func newObservation(result *ephemeral.Result, predicted *graph.Connection) *observation {
 	seen := result.Report
 	o := &observation{
 		Pod: result.Pod, Container: result.Container, User: result.User, Group: result.Group,

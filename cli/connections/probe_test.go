@@ -8,14 +8,14 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/network/probe"
 	"github.com/sluice-dev/sluice/internal/network/probe/ephemeral"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 )
 
-func observed(predicted mesh.Answer, client links.Security, bootstrap probe.Endpoint, brokers ...probe.Broker) (*observation, *pipeline.Connection) {
+func observed(predicted mesh.Answer, client links.Security, bootstrap probe.Endpoint, brokers ...probe.Broker) (*observation, *graph.Connection) {
 	bootstrap.Address = "bus:9092"
-	connection := &pipeline.Connection{Connection: &links.Connection{Answer: predicted, Usage: links.Usage{Protocol: links.Kafka, Security: client}}}
+	connection := &graph.Connection{Connection: &links.Connection{Answer: predicted, Usage: links.Usage{Protocol: links.Kafka, Security: client}}}
 	return newObservation(&ephemeral.Result{Pod: "cart-1", User: 5, Group: 6, Report: &probe.Report{Bootstrap: bootstrap, Brokers: brokers}}, connection), connection
 }
 

@@ -15,7 +15,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -154,9 +153,9 @@ func (q *canIOptions) checkAccount(all *inventory.Set) error {
 }
 
 // find returns the workload that a reference selects. It fails unless there is exactly one.
-func find(inv *inventory.Inventory, wanted objectref.Ref) (*pipeline.Client, error) {
-	found := slices.DeleteFunc(slices.Concat(inv.Clients, inv.Others), func(client *pipeline.Client) bool { return !wanted.Matches(client.Object) })
-	return onlyMatch(inv, wanted, found, func(client *pipeline.Client) verdict.Object { return client.Object })
+func find(inv *inventory.Inventory, wanted objectref.Ref) (*links.Client, error) {
+	found := slices.DeleteFunc(slices.Concat(inv.Clients, inv.Others), func(client *links.Client) bool { return !wanted.Matches(client.Object) })
+	return onlyMatch(inv, wanted, found, func(client *links.Client) verdict.Object { return client.Object })
 }
 
 // onlyMatch returns the one item that matches a reference, or an error that says why there is none.
@@ -193,9 +192,9 @@ func (q *canIOptions) clusterOfClient(inv *inventory.Inventory) []pods.ClusterNa
 }
 
 // clients returns the workload of --as, or those of its service account.
-func (q *canIOptions) clients(inv *inventory.Inventory) (clients []*pipeline.Client) {
+func (q *canIOptions) clients(inv *inventory.Inventory) (clients []*links.Client) {
 	if q.client.IsAccount() && q.client.Namespace != "" {
-		clients = slices.DeleteFunc(slices.Concat(inv.Clients, inv.Others), func(client *pipeline.Client) bool {
+		clients = slices.DeleteFunc(slices.Concat(inv.Clients, inv.Others), func(client *links.Client) bool {
 			return !q.client.Matches(objectref.AccountOf(client.Account()))
 		})
 	} else if client, err := find(inv, q.client); err == nil && q.client.IsWorkload() { // resolvePrincipal reports the error

@@ -23,9 +23,10 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/unwatched"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -86,8 +87,8 @@ func loadCluster(ctx context.Context, inv *inventory.Inventory, a *app.App, conn
 		problems = slices.DeleteFunc(problems, apierrors.IsForbidden)
 	}
 	inv.DropDuplicateListeners()
-	inv.Rejection = aclinput.TraceRejection(ctx, func() (*pipeline.Network, error) {
-		return p.Network(ctx, slices.Concat(resources, pods), nil, pipeline.Running)
+	inv.Rejection = aclinput.TraceRejection(ctx, func() (*graph.Network, error) {
+		return graph.New(ctx, p, slices.Concat(resources, pods), nil, graph.Running)
 	})
 	state := &clusterState{inv, p, workload.By(config.Catalogue()), live, pods}
 	inv.Workloads = sync.OnceValues(func() ([]*links.Client, surroundings.Surroundings) {

@@ -13,7 +13,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/pipeline"
 )
 
 // load reads the ACLs from --acls and the brokers, or else from the Kubernetes cluster. wanted
@@ -107,14 +106,14 @@ func (q *canIOptions) showsClient(all *inventory.Set) bool {
 }
 
 func hasClient(inv *inventory.Inventory, wanted objectref.Ref) bool {
-	return slices.ContainsFunc(slices.Concat(inv.Clients, inv.Others), func(client *pipeline.Client) bool { return wanted.Matches(client.Object) })
+	return slices.ContainsFunc(slices.Concat(inv.Clients, inv.Others), func(client *links.Client) bool { return wanted.Matches(client.Object) })
 }
 
 // addRunning adds the clients, listeners and KafkaUsers of the Kubernetes cluster where the files
 // have none. It adds no ACLs.
 func (q *canIOptions) addRunning(all *inventory.Set, running *inventory.Inventory) error {
 	inv := all.Inventory
-	inv.Clients = append(inv.Clients, slices.DeleteFunc(slices.Clone(running.Clients), func(client *pipeline.Client) bool {
+	inv.Clients = append(inv.Clients, slices.DeleteFunc(slices.Clone(running.Clients), func(client *links.Client) bool {
 		return hasClient(inv, objectref.Ref{Kind: objectref.To(client.Object).Kind, Namespace: q.Namespace, Name: client.Object.Name})
 	})...)
 	if len(inv.Listeners) == 0 {

@@ -17,9 +17,9 @@ import (
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -178,7 +178,7 @@ func writePrincipals(a *app.App, all []principalJSON, outcome *app.Tally, asJSON
 
 // principalsOf returns the client's principal on each listener it uses, or only at to if that is set.
 // A broker is not listed as its own client.
-func principalsOf(inv *inventory.Inventory, client *pipeline.Client, to app.Address) (all []principalJSON) {
+func principalsOf(inv *inventory.Inventory, client *links.Client, to app.Address) (all []principalJSON) {
 	for _, endpoint := range inv.EndpointsOf(client, links.Address(to)) {
 		if config := inv.ConfigOf(endpoint.Listener); endpoint.Listener.Brokers == client.Object || config != nil && config.Brokers == client.Object && to.Host == "" {
 			continue
@@ -210,7 +210,7 @@ func hiddenBrokers(inv *inventory.Inventory) string {
 }
 
 // hiddenEndpoints returns an unknown principal for each address whose brokers the user may not see.
-func hiddenEndpoints(inv *inventory.Inventory, client *pipeline.Client, to app.Address) (all []principalJSON) {
+func hiddenEndpoints(inv *inventory.Inventory, client *links.Client, to app.Address) (all []principalJSON) {
 	if inv.Limited == nil {
 		return nil
 	}
@@ -227,18 +227,18 @@ func hiddenEndpoints(inv *inventory.Inventory, client *pipeline.Client, to app.A
 }
 
 // identityAt returns a client's identity on a listener, unless its connection is rejected first.
-func identityAt(inv *inventory.Inventory, client *pipeline.Client, listener *pods.ClientListener, to inventory.Endpoint) pipeline.ClientIdentity {
-	identity := pipeline.Arrive(client, listener, inv.Users())
+func identityAt(inv *inventory.Inventory, client *links.Client, listener *pods.ClientListener, to inventory.Endpoint) graph.ClientIdentity {
+	identity := graph.Arrive(client, listener, inv.Users())
 	switch account := objectref.AccountOf(client.Account()); {
 	case !inventory.IsReported(listener) || identity.Refused || listener.By == broker.AuthToken:
 	case listener.By != pods.KnownByMesh || client.Sidecar() == mesh.No: // an ambient client depends on the brokers' pods
-		identity = pipeline.ClientIdentity{Because: hiddenBrokers(inv)}
+		identity = graph.ClientIdentity{Because: hiddenBrokers(inv)}
 	case identity.Principal != "":
 		identity.Principal = inv.Naming(listener)(account.Namespace, account.Name)
 	}
 	if !identity.Refused && inv.Rejection != nil && to.Written.Host != "" {
 		if because, fix := inv.Rejection(client, to); because != "" {
-			return pipeline.ClientIdentity{Refused: true, Because: because, Fix: fix}
+			return graph.ClientIdentity{Refused: true, Because: because, Fix: fix}
 		}
 	}
 	return identity

@@ -12,13 +12,13 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
 // subject is a workload, or a service account by itself if client is nil.
 type subject struct {
-	client  *pipeline.Client
+	client  *links.Client
 	account verdict.Object
 }
 
@@ -29,7 +29,7 @@ func (s subject) names() []verdict.Object {
 	return []verdict.Object{s.client.Object, s.account}
 }
 
-func subjectsOf(clients []*pipeline.Client) (all []subject) {
+func subjectsOf(clients []*links.Client) (all []subject) {
 	for _, client := range clients {
 		all = append(all, subject{client, objectref.AccountOf(client.Account())})
 	}

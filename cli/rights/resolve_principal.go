@@ -14,8 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -153,8 +153,8 @@ func (q *canIOptions) oneKind(inv *inventory.Inventory, listeners []*pods.Client
 
 // arrival is a workload's identity on one listener.
 type arrival struct {
-	pipeline.ClientIdentity
-	client *pipeline.Client
+	graph.ClientIdentity
+	client *links.Client
 }
 
 // checkWorkloadsOf returns an error if a visible workload with a service account may reach the listeners

@@ -11,8 +11,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/pipeline"
 )
 
 // maxCallers is the number of callers that a warning names.
@@ -80,7 +80,7 @@ func (q *canIOptions) warnOfOwnConnectors(ctx context.Context, all *inventory.Se
 // workerMay returns a clause about the worker's own access, or "" if it has none.
 func (q *questionOptions) workerMay(inv *inventory.Inventory, worker *restserver.Server, holders []holder) (clause string) {
 	for _, to := range q.ChosenEndpoints(inv, worker.Client) {
-		identity := pipeline.Arrive(worker.Client, to.Listener, inv.Users())
+		identity := graph.Arrive(worker.Client, to.Listener, inv.Users())
 		at := slices.IndexFunc(holders, func(one holder) bool { return one.Principal == identity.Principal })
 		if at < 0 {
 			at = slices.IndexFunc(holders, func(one holder) bool { return one.Principal == access.Everybody })

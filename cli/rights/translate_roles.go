@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/links"
 )
 
 // move gives one principal the permissions of another.
@@ -26,9 +26,9 @@ type rolesTranslation struct {
 	// listeners are those of the chosen Kafka cluster, and naming gives a service account's principal there.
 	listeners []*pods.ClientListener
 	naming    func(namespace, name string) string
-	clients   []*pipeline.Client
+	clients   []*links.Client
 	// byPrincipal is the index of clientsOf.
-	byPrincipal map[string][]*pipeline.Client
+	byPrincipal map[string][]*links.Client
 	moves       []move
 	// incomplete is true if a principal got no Role.
 	incomplete bool

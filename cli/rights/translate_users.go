@@ -11,7 +11,8 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/links"
 )
 
 // This file finds the service accounts that take over the permissions of KafkaUsers.
@@ -43,7 +44,7 @@ const (
 	proven
 )
 
-func (t *rolesTranslation) usage(client *pipeline.Client, principal string) usage {
+func (t *rolesTranslation) usage(client *links.Client, principal string) usage {
 	inv, user := t.all.Inventory, t.all.UserOf(principal)
 	home := user != nil && user.Object.Namespace == client.Object.Namespace
 	var listeners []*pods.ClientListener
@@ -53,7 +54,7 @@ func (t *rolesTranslation) usage(client *pipeline.Client, principal string) usag
 	for _, listener := range t.listeners {
 		connects := slices.Contains(listeners, listener)
 		hasSecret := user != nil && listener.Cluster.Name != "" && client.Secrets[listener.SecretPrefix+user.Object.Name]
-		uses := connects && (hasSecret || pipeline.Arrive(client, listener, inv.Users()).Principal == principal)
+		uses := connects && (hasSecret || graph.Arrive(client, listener, inv.Users()).Principal == principal)
 		if home && (uses || hasSecret) {
 			return proven
 		}
@@ -104,9 +105,9 @@ func (t *rolesTranslation) discover() error {
 }
 
 // doubtAbout returns why a move may give a workload permissions that it does not have, or "".
-func (t *rolesTranslation) doubtAbout(client *pipeline.Client, m move, users []string) string {
+func (t *rolesTranslation) doubtAbout(client *links.Client, m move, users []string) string {
 	for _, other := range users {
-		if other != m.from && slices.ContainsFunc(t.clientsOf(m.to), func(one *pipeline.Client) bool { return t.usage(one, other) != unused }) {
+		if other != m.from && slices.ContainsFunc(t.clientsOf(m.to), func(one *links.Client) bool { return t.usage(one, other) != unused }) {
 			return "this service account also uses " + t.describe(other)
 		}
 	}
@@ -136,15 +137,15 @@ func (t *rolesTranslation) newcomers(m move) string {
 	return fmt.Sprintf("this service account is also that of %s, which is not seen to use %s and gains access", inventory.Abbreviate(sortedSet(names)), t.describe(m.from))
 }
 
-func (t *rolesTranslation) principalOf(client *pipeline.Client) string {
+func (t *rolesTranslation) principalOf(client *links.Client) string {
 	_, name, _ := strings.Cut(client.Account(), "/sa/")
 	return t.naming(client.Object.Namespace, name)
 }
 
 // clientsOf returns the workloads whose service account has a principal.
-func (t *rolesTranslation) clientsOf(principal string) []*pipeline.Client {
+func (t *rolesTranslation) clientsOf(principal string) []*links.Client {
 	if t.byPrincipal == nil {
-		t.byPrincipal = map[string][]*pipeline.Client{}
+		t.byPrincipal = map[string][]*links.Client{}
 		for _, client := range t.clients {
 			t.byPrincipal[t.principalOf(client)] = append(t.byPrincipal[t.principalOf(client)], client)
 		}
@@ -176,7 +177,7 @@ func (t *rolesTranslation) sideEffects(m move) (notes []error) {
 			if !inventory.KnowsAccounts(listener) {
 				continue
 			}
-			arrives := pipeline.Arrive(client, listener, nil)
+			arrives := graph.Arrive(client, listener, nil)
 			if because = arrives.Because; arrives.Principal != "" {
 				because = ""
 				break

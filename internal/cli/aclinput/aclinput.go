@@ -17,9 +17,10 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -66,8 +67,8 @@ func add(ctx context.Context, inv *inventory.Inventory, a *app.App, review *app.
 		inv.NoteController(ctx, client.Pod, client.Object.Namespace)
 	}
 	inv.DropDuplicateListeners()
-	inv.Rejection = TraceRejection(ctx, func() (*pipeline.Network, error) {
-		network, _, err := review.Network(ctx, inputs, pipeline.Whole)
+	inv.Rejection = TraceRejection(ctx, func() (*graph.Network, error) {
+		network, _, err := review.Network(ctx, inputs, graph.Whole)
 		return network, err
 	})
 	inv.Workloads = func() ([]*links.Client, surroundings.Surroundings) {
@@ -174,7 +175,7 @@ func nodeOf(ctx context.Context, inv *inventory.Inventory, p *pipeline.Pipeline,
 }
 
 // TraceRejection returns a function for Inventory.Rejection. The network is built on first use.
-func TraceRejection(ctx context.Context, build func() (*pipeline.Network, error)) func(*links.Client, inventory.Endpoint) (because, fix string) {
+func TraceRejection(ctx context.Context, build func() (*graph.Network, error)) func(*links.Client, inventory.Endpoint) (because, fix string) {
 	build = sync.OnceValues(build)
 	return func(client *links.Client, to inventory.Endpoint) (because, fix string) {
 		network, err := build()

@@ -5,15 +5,17 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // Clients returns the workloads in the inputs and context files that may open connections. It
 // ignores unreadable documents, which the review reports.
-func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*pipeline.Client, error) {
-	all := r.Pipeline.Clients(ctx, func(yield func(pipeline.Request) bool) {
+func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*links.Client, error) {
+	all := graph.Clients(ctx, r.Pipeline, func(yield func(pipeline.Request) bool) {
 		more := true
 		r.EachObject(ctx, inputs, func(object pipeline.Request, _ bool) { more = more && yield(object) })
 	})
@@ -22,10 +24,10 @@ func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*pipeline.Clie
 
 // Network builds the connection graph of the inputs and context files. It also returns the errors
 // for inputs that could not be read.
-func (r *Review) Network(ctx context.Context, inputs []*Input, extent pipeline.Extent) (*pipeline.Network, []error, error) {
+func (r *Review) Network(ctx context.Context, inputs []*Input, extent graph.Extent) (*graph.Network, []error, error) {
 	var checked, others []pipeline.Request
 	unread := r.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
-		object.SkipMutators = extent == pipeline.Part // admission cannot fix the connections blocked in this mode
+		object.SkipMutators = extent == graph.Part // admission cannot fix the connections blocked in this mode
 		if own {
 			checked = append(checked, object)
 		} else {
@@ -35,7 +37,7 @@ func (r *Review) Network(ctx context.Context, inputs []*Input, extent pipeline.E
 	if ctx.Err() != nil {
 		return nil, nil, ctx.Err()
 	}
-	network, err := r.Pipeline.Network(ctx, checked, others, extent)
+	network, err := graph.New(ctx, r.Pipeline, checked, others, extent)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -63,9 +65,9 @@ func (r *Review) Has(kinds ...surroundings.Kind) bool {
 
 // blockedConnections returns the connections that are certain to fail.
 func (r *Review) blockedConnections(ctx context.Context, inputs []*Input) (pipeline.BlockedConnections, error) {
-	extent := pipeline.Part
+	extent := graph.Part
 	if r.app.complete {
-		extent = pipeline.Whole
+		extent = graph.Whole
 	}
 	network, _, err := r.Network(ctx, inputs, extent)
 	if err != nil {

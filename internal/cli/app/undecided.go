@@ -9,24 +9,25 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // checkedMembers returns the members of a network that the checked objects define.
-func checkedMembers(network *pipeline.Network, checked []pipeline.Request) []*pipeline.Member {
+func checkedMembers(network *graph.Network, checked []pipeline.Request) []*graph.Member {
 	isChecked := map[*document.Document]bool{}
 	for i := range checked {
 		isChecked[checked[i].Document] = true
 	}
-	return slices.DeleteFunc(slices.Clone(network.Members), func(member *pipeline.Member) bool { return !isChecked[member.In.Document] })
+	return slices.DeleteFunc(slices.Clone(network.Members), func(member *graph.Member) bool { return !isChecked[member.In.Document] })
 }
 
 // noteMissingConfig lists the ConfigMaps and Secrets that may hold the config of a server, and are not in the input.
-func (r *Review) noteMissingConfig(ctx context.Context, member *pipeline.Member) {
+func (r *Review) noteMissingConfig(ctx context.Context, member *graph.Member) {
 	absent := func(kind surroundings.Kind, name *document.Node) bool {
 		return !r.Described(kind, member.Object.Namespace, name.Text())
 	}
@@ -75,9 +76,9 @@ func configSources(pod, container *document.Node, volumes bool) iter.Seq2[surrou
 }
 
 // noteUnknown lists a member's first connection to Kafka or ZooKeeper whose answer is unknown.
-func (r *Review) noteUnknown(ctx context.Context, network *pipeline.Network, member *pipeline.Member) {
+func (r *Review) noteUnknown(ctx context.Context, network *graph.Network, member *graph.Member) {
 	connections, _ := network.Connections(ctx, member) // the review reports the error
-	at := slices.IndexFunc(connections, func(c *pipeline.Connection) bool {
+	at := slices.IndexFunc(connections, func(c *graph.Connection) bool {
 		return c.Answer == mesh.Unknown && c.Protocol != links.OtherProtocol
 	})
 	if at >= 0 {

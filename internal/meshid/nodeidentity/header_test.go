@@ -5,7 +5,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document/documenttest"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
 )

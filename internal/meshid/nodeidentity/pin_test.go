@@ -5,7 +5,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/document/documenttest"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 )
 
 func meshConfig(t *testing.T, name string) *document.Node {

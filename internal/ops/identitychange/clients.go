@@ -12,9 +12,9 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -102,7 +102,7 @@ func (s *clientSearch) addPool(ctx context.Context, p *pool, next prediction, ac
 	}
 }
 
-func (s *clientSearch) search(ctx context.Context, network *pipeline.Network) error {
+func (s *clientSearch) search(ctx context.Context, network *graph.Network) error {
 	for _, gap := range network.Unlisted {
 		add(&s.unknown, "some clients: %s", gap)
 	}
@@ -126,7 +126,7 @@ func (s *clientSearch) search(ctx context.Context, network *pipeline.Network) er
 	return nil
 }
 
-func (s *clientSearch) checkConnection(member *pipeline.Member, c *pipeline.Connection) {
+func (s *clientSearch) checkConnection(member *graph.Member, c *graph.Connection) {
 	if c.Server == nil {
 		if c.Protocol == links.Kafka && c.Answer == mesh.Unknown {
 			add(&s.unknown, "whether %s is a client: %s", member.Named(), c.Because)
@@ -162,7 +162,7 @@ func (b *brokerChange) affects(port int) bool {
 	return written == nil || written.By != pods.KnownByCertificate && written.By != pods.KnownByPassword
 }
 
-func (s *clientSearch) checkClient(member *pipeline.Member, c *pipeline.Connection, change *brokerChange) {
+func (s *clientSearch) checkClient(member *graph.Member, c *graph.Connection, change *brokerChange) {
 	name, now, final := member.Named(), listenerOn(change.now, c.Port), listenerOn(change.final, c.Port)
 	if !change.affects(c.Port) || final == nil && c.Port != 0 && c.Protocol != links.Kafka {
 		return

@@ -24,8 +24,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -63,7 +63,7 @@ type Target struct {
 	Restarter Restarter
 	Brokers   Brokers
 	// Network returns the clients and servers in all namespaces.
-	Network func(context.Context) (*pipeline.Network, error)
+	Network func(context.Context) (*graph.Network, error)
 	// Out receives the progress.
 	Out io.Writer
 }

@@ -27,7 +27,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
 	"github.com/sluice-dev/sluice/internal/ops/revision/revisiontest"
-	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
 )
@@ -289,14 +290,14 @@ func (w *world) addClient(name, bootstrap string, sidecar bool) {
 	}
 }
 
-func (w *world) network(ctx context.Context) (*pipeline.Network, error) {
+func (w *world) network(ctx context.Context) (*graph.Network, error) {
 	broker := &corev1.Pod{}
 	w.get("kafka-0", broker)
 	var requests []pipeline.Request
 	for _, pod := range append(slices.Clip(w.clients), broker) {
 		requests = append(requests, pipeline.Request{Root: w.parse(pod), SkipMutators: true})
 	}
-	return pipeline.New(w.Settings, w.State).Network(ctx, requests, nil, pipeline.Running)
+	return pipeline.New(w.Settings, w.State).Network(ctx, requests, nil, graph.Running)
 }
 
 type command func(context.Context, *Target) (*Plan, error)

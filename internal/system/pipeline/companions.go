@@ -4,16 +4,19 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -37,17 +40,11 @@ type ObjectCompanions struct {
 	withheld []companions.Withheld
 }
 
-// Client is a workload that may open connections.
-type Client = links.Client
-
-// Address is a host and port that a client connects to.
-type Address = links.Address
-
 // Files holds what the manifests provide in addition to cluster state.
 type Files struct {
 	Described ObjectLookup
 	// Clients lists the workloads in the manifests. AllClients asserts that there are no others.
-	Clients    []*Client
+	Clients    []*links.Client
 	AllClients bool
 	// Expose is the external address requested for the brokers, or nil.
 	Expose *workload.Exposure
@@ -65,7 +62,7 @@ type companionInputs struct {
 // Administrators returns the account of the controller that turns Roles into ACLs, if the settings
 // or an exported context show that it is installed.
 func (a companionInputs) Administrators(namespace string) []string {
-	if home, name, ok := a.pipeline.controllerAccount(namespace, a.Described); ok {
+	if home, name, ok := a.pipeline.ControllerAccount(namespace, a.Described); ok {
 		return []string{"ns/" + home + "/sa/" + name}
 	}
 	return nil
@@ -86,8 +83,8 @@ func (a companionInputs) Described(kind surroundings.Kind, namespace, name strin
 	return a.files.Described(kind, namespace, name)
 }
 
-func (a companionInputs) Clients() []*Client { return a.files.Clients }
-func (a companionInputs) AllClients() bool   { return a.files.AllClients }
+func (a companionInputs) Clients() []*links.Client { return a.files.Clients }
+func (a companionInputs) AllClients() bool         { return a.files.AllClients }
 
 func (a companionInputs) Expose() *workload.Exposure { return a.files.Expose }
 
@@ -95,7 +92,7 @@ func (a companionInputs) AcrossNetworks() bool { return a.files.AcrossNetworks }
 
 // Client returns an object's pods as a client, or nil if it has none. A KafkaConnect,
 // KafkaMirrorMaker2 or KafkaBridge has the pods that Strimzi creates for it.
-func (p *Pipeline) Client(ctx context.Context, request Request) *Client {
+func (p *Pipeline) Client(ctx context.Context, request Request) *links.Client {
 	object := surroundings.Object{Root: request.Root, Document: request.Document}
 	if m := operator.Describe(ctx, object, request.Namespace, p.surroundings); m != nil && !slices.Contains(operator.Clusters, surroundings.KindOf(request.Root)) && len(m.Common().Groups) > 0 {
 		return operatornet.Client(ctx, object, operatornet.End(ctx, m, m.Common().Groups[0], p.surroundings), p.surroundings)
@@ -126,7 +123,7 @@ func (p *Pipeline) resourceCompanions(ctx context.Context, request Request, file
 	object.Namespace = cmp.Or(object.Namespace, request.Namespace)
 	state := p.surroundings
 	if m := operator.Describe(ctx, surroundings.Object{Root: request.Root}, request.Namespace, state); m != nil {
-		state = surroundings.With(state, missingServices(ctx, m, state)...)
+		state = surroundings.With(state, MissingServices(ctx, m, state)...)
 	}
 	result := locateCompanions(object, companions.OfResource(ctx, resource, object, companionInputs{state, files, p}), request.Document)
 	result.Recognised = len(result.Missing)+len(result.Left) > 0
@@ -198,4 +195,23 @@ func factsOf(owner verdict.Object, found []companions.Companion, withheld []comp
 		all = append(all, facts.Companion{Reason: one.Reason, Object: one.Object, Refused: one.Because})
 	}
 	return all, nil
+}
+
+// ControllerAccount returns the service account of the Roles controller, if the settings show that
+// it manages the brokers of a namespace, or an exported context that it is installed.
+func (p *Pipeline) ControllerAccount(namespace string, described ObjectLookup) (home, name string, ok bool) {
+	roles := p.settings.Roles
+	home, name, _ = strings.Cut(cmp.Or(roles.Controller, settings.DefaultController), "/")
+	if roles.Controller == "" {
+		return home, name, described(surroundings.ServiceAccount, home, name)
+	}
+	return home, name, slices.Contains(roles.Namespaces, namespace)
+}
+
+// MissingServices returns the Services of an operator's resource that are not visible yet.
+func MissingServices(ctx context.Context, m operated.Model, state surroundings.Surroundings) []surroundings.Object {
+	return slices.DeleteFunc(append(m.Services(), m.BrokerServices()...), func(service surroundings.Object) bool {
+		_, known := state.Object(ctx, surroundings.Service, m.Common().Object.Namespace, service.Root.At("metadata", "name").Text())
+		return known == surroundings.Found
+	})
 }

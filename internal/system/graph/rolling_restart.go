@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"cmp"
@@ -147,7 +147,7 @@ func (n *Network) blockedDuringRestart(ctx context.Context, member *Member) (all
 
 // blockedBetween traces a connection from a member of either network to this one's servers. It
 // returns nil unless that fails.
-func (n *Network) blockedBetween(ctx context.Context, from *Member, to Address) *objects.Connection {
+func (n *Network) blockedBetween(ctx context.Context, from *Member, to links.Address) *objects.Connection {
 	found := &objects.Connection{Home: facts.Home{Object: surroundings.Object{Root: from.In.Root}, Name: from.Named()}, Kind: from.kind}
 	if from.kind == objects.OtherClient && from.IsServer() {
 		found.Kind = objects.NodeClient
@@ -176,7 +176,7 @@ func failure(c *links.Connection) *links.Connection {
 
 // peerAddresses returns the addresses of servers that a member connects to. For a broker they include
 // its advertised ones, which stand for those of its peers and may be in no config.
-func (n *Network) peerAddresses(ctx context.Context, member *Member) []Address {
+func (n *Network) peerAddresses(ctx context.Context, member *Member) []links.Address {
 	all := n.configuredAddresses(ctx, member, true)
 	for _, link := range member.operatedLinks() {
 		all = append(all, link.Address)
@@ -188,8 +188,8 @@ func (n *Network) peerAddresses(ctx context.Context, member *Member) []Address {
 		port := &member.server.Ports[i]
 		host, text, _ := net.SplitHostPort(member.server.Replicas[0].Advertised[port.Number])
 		number, err := strconv.Atoi(text)
-		if err == nil && !port.ClientsOnly && !slices.Contains(all, Address{Host: host, Port: number}) {
-			all = append(all, Address{Host: host, Port: number})
+		if err == nil && !port.ClientsOnly && !slices.Contains(all, links.Address{Host: host, Port: number}) {
+			all = append(all, links.Address{Host: host, Port: number})
 		}
 	}
 	return all

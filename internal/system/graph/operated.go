@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/operatornet"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -19,7 +20,7 @@ import (
 type managed struct {
 	*operated.Layout
 	model   operated.Model
-	request Request
+	request pipeline.Request
 	// running is the model with the visible pods in place of predicted ones.
 	running operated.Model
 	// hasOperator is true if its operator is a member of the network.
@@ -31,14 +32,14 @@ type managed struct {
 
 // operatedLink is one connection that a member makes for an operator's resource.
 type operatedLink struct {
-	Address
+	links.Address
 	of *managed
 	// ports lists all ports of the target's component that the member needs.
 	ports []int
 }
 
 // addModel adds a resource once. One under review comes first, and replaces its copy in the context.
-func (n *Network) addModel(model operated.Model, request Request, underReview bool) {
+func (n *Network) addModel(model operated.Model, request pipeline.Request, underReview bool) {
 	m := model.Common()
 	at := slices.IndexFunc(n.managed, func(other *managed) bool {
 		name := other.Object
@@ -61,7 +62,7 @@ func (n *Network) addModel(model operated.Model, request Request, underReview bo
 // addManaged adds the pods of an operator's resource, and returns the Services and NetworkPolicies that it gets. Visible pods
 // show whether they have a sidecar, and the resource shows what they listen on and connect to.
 func (n *Network) addManaged(ctx context.Context, m *managed) []surroundings.Object {
-	state := n.pipeline.surroundings
+	state := n.pipeline.State()
 	var adopted []*operated.Group
 	var members []*Member
 	for _, member := range n.Members {
@@ -99,7 +100,7 @@ func (n *Network) addManaged(ctx context.Context, m *managed) []surroundings.Obj
 		// The operator will update the objects that the context still shows.
 		return slices.DeleteFunc(slices.Concat(m.model.Services(), m.model.BrokerServices(), policies), func(made surroundings.Object) bool { return n.reviewed[nameIn(made, "")] })
 	default:
-		return append(missingServices(ctx, m.model, state), slices.DeleteFunc(policies, func(policy surroundings.Object) bool {
+		return append(pipeline.MissingServices(ctx, m.model, state), slices.DeleteFunc(policies, func(policy surroundings.Object) bool {
 			_, known := state.Object(ctx, surroundings.NetworkPolicy, m.Object.Namespace, policy.Root.At("metadata", "name").Text())
 			return known == surroundings.Found
 		})...)
@@ -107,30 +108,22 @@ func (n *Network) addManaged(ctx context.Context, m *managed) []surroundings.Obj
 }
 
 // dependents returns the pods of an operator's resource that connect to servers outside it, such as ZooKeeper.
-func (p *Pipeline) dependents(ctx context.Context, request Request) (all []*Client) {
-	m := operator.Describe(ctx, surroundings.Object{Root: request.Root, Document: request.Document}, request.Namespace, p.surroundings)
+func dependents(ctx context.Context, request pipeline.Request, state surroundings.Surroundings) (all []*links.Client) {
+	m := operator.Describe(ctx, surroundings.Object{Root: request.Root, Document: request.Document}, request.Namespace, state)
 	if m == nil {
 		return nil
 	}
 	for _, g := range m.Common().Groups {
 		if len(g.Dependencies) > 0 {
-			all = append(all, links.NewAsking(ctx, operatornet.End(ctx, m, g, p.surroundings), strings.Join(g.Dependencies, ","), p.surroundings))
+			all = append(all, links.NewAsking(ctx, operatornet.End(ctx, m, g, state), strings.Join(g.Dependencies, ","), state))
 		}
 	}
 	return all
 }
 
-// missingServices returns the Services of an operator's resource that are not visible yet.
-func missingServices(ctx context.Context, m operated.Model, state surroundings.Surroundings) []surroundings.Object {
-	return slices.DeleteFunc(append(m.Services(), m.BrokerServices()...), func(service surroundings.Object) bool {
-		_, known := state.Object(ctx, surroundings.Service, m.Common().Object.Namespace, service.Root.At("metadata", "name").Text())
-		return known == surroundings.Found
-	})
-}
-
 // enroll gives a member the ports and connections of its group.
 func (n *Network) enroll(ctx context.Context, m *managed, g *operated.Group, member *Member) {
-	state := n.pipeline.surroundings
+	state := n.pipeline.State()
 	member.details().aliases = append(member.details().aliases, g.Workload)
 	member.details().aliases = append(member.details().aliases, g.Aliases...)
 	if server := operatornet.Server(ctx, m.running, g, member.End, state); server != nil {
@@ -183,7 +176,7 @@ func (n *Network) addOperators(ctx context.Context) {
 		for _, m := range n.managed {
 			if manager.Manages(m.Resource.Root, m.Object.Namespace) {
 				m.hasOperator = true
-				member.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), m.model.OperatorPorts)
+				member.assign(m, m.running.OperatorTargets(ctx, n.pipeline.State()), m.model.OperatorPorts)
 			}
 		}
 	}
@@ -199,7 +192,7 @@ func (m *Member) superseded() bool {
 func (m *Member) assign(of *managed, targets []operated.Target, ports func(operated.Component) []int) {
 	for _, to := range targets {
 		if to.Host != "" {
-			m.details().links = append(m.details().links, operatedLink{Address{Host: to.Host, Port: to.Port}, of, ports(to.Group.Component)})
+			m.details().links = append(m.details().links, operatedLink{links.Address{Host: to.Host, Port: to.Port}, of, ports(to.Group.Component)})
 		}
 	}
 }

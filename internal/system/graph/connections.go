@@ -1,9 +1,11 @@
-package pipeline
+package graph
 
 import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
@@ -25,12 +27,12 @@ type Connection struct {
 // Connect traces a connection from a member to host and port, and determines the client's
 // principal.
 func (n *Network) Connect(ctx context.Context, from *Member, host string, port int) (*Connection, error) {
-	c := &Connection{Connection: n.follow(ctx, n.tracer, from, Address{Host: host, Port: port})}
+	c := &Connection{Connection: n.follow(ctx, n.tracer, from, links.Address{Host: host, Port: port})}
 	n.checkStartup(ctx, c.Connection)
 	if from.linkTo(c.Connection) != nil {
 		c.Rule, c.Protocol = from.kind.Rule(), cmp.Or(c.Protocol, links.Kafka) // the agent's port belongs to Kafka too
 	}
-	if to, ok := n.replicationAddress(ctx, from); ok && to == (Address{Host: host, Port: port}) {
+	if to, ok := n.replicationAddress(ctx, from); ok && to == (links.Address{Host: host, Port: port}) {
 		c.Protocol = links.Kafka // also if its Service is not visible
 	}
 	if n.extent == Whole && c.Answer != mesh.Unknown {
@@ -47,7 +49,7 @@ func (m *Member) isApplication() bool {
 	return m.client != nil && m.kind == objects.OtherClient && len(m.operatedLinks()) == 0 && !m.runsServer()
 }
 
-func (n *Network) follow(ctx context.Context, tracer *links.Tracer, from *Member, to Address) *links.Connection {
+func (n *Network) follow(ctx context.Context, tracer *links.Tracer, from *Member, to links.Address) *links.Connection {
 	var usage links.Usage
 	if from.client != nil && !slices.ContainsFunc(from.operatedLinks(), func(link operatedLink) bool { return link.Address == to }) {
 		usage = from.client.UsageOf(to)
@@ -145,7 +147,7 @@ func (m *Member) onlyAdvertises(c *links.Connection) bool {
 
 // targets returns the addresses that a member connects to. Operators' internal connections are
 // omitted if both sides are only context.
-func (n *Network) targets(ctx context.Context, from *Member) []Address {
+func (n *Network) targets(ctx context.Context, from *Member) []links.Address {
 	if from.absent {
 		return nil
 	}
@@ -161,7 +163,7 @@ func (n *Network) targets(ctx context.Context, from *Member) []Address {
 // configuredAddresses returns the bootstrap addresses in a member's configuration, and its other
 // addresses of Services, once per Service and port. If onlyServers is true, it leaves out those that
 // cannot lead to Kafka or ZooKeeper.
-func (n *Network) configuredAddresses(ctx context.Context, from *Member, onlyServers bool) (all []Address) {
+func (n *Network) configuredAddresses(ctx context.Context, from *Member, onlyServers bool) (all []links.Address) {
 	if from.client == nil {
 		return nil
 	}
@@ -191,4 +193,20 @@ func (n *Network) configuredAddresses(ctx context.Context, from *Member, onlySer
 // resolve returns the Service that a member reaches under a name.
 func (n *Network) resolve(ctx context.Context, from *Member, host string) (mesh.Host, bool) {
 	return topology.Resolve(ctx, n.tracer.State(), topology.Origin{Namespace: from.Object.Namespace, Pod: from.Pod}, host).Service()
+}
+
+// PrincipalIfConnected returns the principal that a member has on a connection, or would have if the
+// connection were not blocked on the way. It is empty if that is unknown, or if the broker rejects it.
+func (n *Network) PrincipalIfConnected(ctx context.Context, from *Member, c *Connection) string {
+	if c.Answer != mesh.No || c.Server == nil || from.client == nil || c.Waypoint != "" || len(c.Server.Ports) == 0 {
+		return c.Principal
+	}
+	listeners, _, _ := n.pipeline.Doors(ctx, n.sources[c.Server]) // there are none after an error
+	for i := range listeners {
+		// A connection that fails before a Service picks a pod has no pod port.
+		if listeners[i].Port == c.Port || c.Port == 0 && slices.ContainsFunc(listeners[i].Addresses, func(at pods.Address) bool { return strings.HasSuffix(c.To, ":"+strconv.Itoa(at.Port)) }) {
+			return arrive(from.client, &listeners[i], n.users).Principal
+		}
+	}
+	return ""
 }

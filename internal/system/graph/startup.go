@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"context"
@@ -57,7 +57,7 @@ func (n *Network) startupFailure(ctx context.Context, server *links.Server) *sta
 	}
 	request, p := n.sources[server], n.pipeline
 	recognize := func(root *document.Node) *workload.Workload {
-		return p.catalogue.Recognise(ctx, root, request.Namespace, p.surroundings)
+		return p.Recognize(ctx, root, request.Namespace)
 	}
 	w := recognize(request.Root)
 	for _, process := range w.Processes {

@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"context"
@@ -16,7 +16,7 @@ import (
 // replicationAddress returns an inter-broker address of brokers that advertise a Service for each pod.
 // Their config only has a pattern for these names. One address is enough, because its trace goes on
 // to the address of every broker, so that of a ready pod with a visible Service is preferred.
-func (n *Network) replicationAddress(ctx context.Context, from *Member) (first Address, ok bool) {
+func (n *Network) replicationAddress(ctx context.Context, from *Member) (first links.Address, ok bool) {
 	port := from.interBrokerPort()
 	if port == 0 {
 		return first, false
@@ -28,7 +28,7 @@ func (n *Network) replicationAddress(ctx context.Context, from *Member) (first A
 	for i := range replicas {
 		replica := &replicas[i]
 		host, number, _ := net.SplitHostPort(replica.Advertised[port])
-		to := Address{Host: host}
+		to := links.Address{Host: host}
 		if to.Port, _ = strconv.Atoi(number); to.Port == 0 || slices.Contains(from.client.Dials, to) {
 			continue
 		}

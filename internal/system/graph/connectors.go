@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"fmt"
@@ -13,12 +13,12 @@ import (
 )
 
 // bindConnectors gives each KafkaConnector the pods of the KafkaConnect that runs it.
-func bindConnectors(clients []*Client) {
+func bindConnectors(clients []*links.Client) {
 	type key struct {
 		namespace string
 		parent    operated.Parent
 	}
-	workers := map[key]*Client{}
+	workers := map[key]*links.Client{}
 	for _, client := range clients {
 		if parent := operator.ParentOf(client.Pod); parent.Name != "" && len(client.Dials) > 0 {
 			workers[key{client.Object.Namespace, parent}] = client
@@ -45,7 +45,7 @@ func bindConnectors(clients []*Client) {
 
 // inheritSecurity applies the worker's security config to the addresses in producer.override and its
 // relatives, unless the connector overrides that too. A connector's own clients inherit nothing.
-func inheritSecurity(connector, worker *Client) {
+func inheritSecurity(connector, worker *links.Client) {
 	inherited := worker.UsageOf(worker.Dials[0]).Security
 	for _, entry := range connector.In.Root.At("spec", "config").Entries() {
 		if !strings.HasSuffix(entry.Key, ".override.bootstrap.servers") {
@@ -53,9 +53,9 @@ func inheritSecurity(connector, worker *Client) {
 		}
 		addresses, _ := clientconfig.Parse(entry.Text(), clientconfig.KafkaPort)
 		for _, to := range addresses {
-			if usage := connector.UsageOf(Address(to)); usage.Security == (links.Security{}) {
+			if usage := connector.UsageOf(links.Address(to)); usage.Security == (links.Security{}) {
 				usage.Security = inherited
-				connector.SetUsage(Address(to), usage)
+				connector.SetUsage(links.Address(to), usage)
 			}
 		}
 	}

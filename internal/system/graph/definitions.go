@@ -1,10 +1,11 @@
-package pipeline
+package graph
 
 import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -12,7 +13,7 @@ import (
 
 // definition is one way in which the manifests define an object.
 type definition struct {
-	Request
+	pipeline.Request
 	underReview bool
 	// index is its position among the count definitions of the object.
 	index, count int
@@ -27,7 +28,7 @@ const maxDefinitions = 16
 
 // definitionsOf returns the distinct definitions of the objects. Those under review replace the
 // context's, and a partial definition is applied to each complete one as a strategic merge patch.
-func definitionsOf(requests, others []Request) (all []definition) {
+func definitionsOf(requests, others []pipeline.Request) (all []definition) {
 	var names []verdict.Object
 	byName := map[verdict.Object][]definition{}
 	clusters := kafkaNames(requests, others)
@@ -61,14 +62,16 @@ func definitionsOf(requests, others []Request) (all []definition) {
 	return all
 }
 
-func isKafka(request Request) bool {
+func isKafka(request pipeline.Request) bool {
 	return surroundings.KindOf(request.Root) == surroundings.StrimziKafka
 }
 
-func hasListeners(kafka Request) bool { return kafka.Root.At("spec", "kafka", "listeners") != nil }
+func hasListeners(kafka pipeline.Request) bool {
+	return kafka.Root.At("spec", "kafka", "listeners") != nil
+}
 
 // kafkaNames returns the names of the Kafka resources that are complete.
-func kafkaNames(requests, others []Request) map[string]bool {
+func kafkaNames(requests, others []pipeline.Request) map[string]bool {
 	names := map[string]bool{}
 	for _, request := range slices.Concat(requests, others) {
 		if isKafka(request) && hasListeners(request) {

@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"context"
@@ -32,7 +32,7 @@ func (n *Network) addBlockedOperated(ctx context.Context, all *blockedCollector)
 		if slices.ContainsFunc(n.servers, func(s *links.Server) bool { return s.Object == m.Object && s.Proxy.Mode() == mesh.AmbientMode }) {
 			standIn.Proxy = standIn.Proxy.As(mesh.AmbientMode)
 		}
-		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), m.model.OperatorPorts)
+		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.State()), m.model.OperatorPorts)
 		for i := range standIn.operatedLinks() {
 			if found := n.blockedStandIn(ctx, standIn, &standIn.operatedLinks()[i]); found != nil {
 				n.report(ctx, all, standIn, &standIn.operatedLinks()[i], found)
@@ -45,7 +45,7 @@ func (n *Network) blockedLink(ctx context.Context, from *Member, d *operatedLink
 	one := n.follow(ctx, n.failures, from, d.Address)
 	switch hop := reportableHop(from, one); {
 	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.underReview && from.Proxy.Mode() == mesh.NoMesh &&
-		operator.ManagerIn(from.In, "") != nil && len(operated.StrictTargets(ctx, d.of.model, n.pipeline.surroundings)) > 0:
+		operator.ManagerIn(from.In, "") != nil && len(operated.StrictTargets(ctx, d.of.model, n.pipeline.State())) > 0:
 		return nil // the rule finds it in the operator's own facts
 	case hop != nil && objects.Ending(one) == nil && one.Protocol == links.OtherProtocol:
 		return nil // protocol detection works for HTTP

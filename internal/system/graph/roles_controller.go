@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"cmp"
@@ -13,7 +13,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -23,22 +22,11 @@ import (
 // addresses, because it tries them all.
 type controllerLink struct {
 	from      *Member
-	addresses []Address
+	addresses []links.Address
 	// others are the addresses that its config may name instead, if that cannot be read.
-	others []Address
+	others []links.Address
 	// unsure is true if it may not manage this cluster at all.
 	unsure bool
-}
-
-// controllerAccount returns the service account of the Roles controller, if the settings show that
-// it manages the brokers of a namespace, or an exported context that it is installed.
-func (p *Pipeline) controllerAccount(namespace string, described ObjectLookup) (home, name string, ok bool) {
-	roles := p.settings.Roles
-	home, name, _ = strings.Cut(cmp.Or(roles.Controller, settings.DefaultController), "/")
-	if roles.Controller == "" {
-		return home, name, described(surroundings.ServiceAccount, home, name)
-	}
-	return home, name, slices.Contains(roles.Namespaces, namespace)
 }
 
 // addControllers makes the members that run the Roles controller clients of their Kafka clusters. Their
@@ -48,7 +36,7 @@ func (n *Network) addControllers(ctx context.Context) {
 		if member.server == nil || member.superseded() {
 			continue
 		}
-		text, runs := rolesconfig.FileOf(ctx, n.pipeline.surroundings, member.Pod, member.Object.Namespace)
+		text, runs := rolesconfig.FileOf(ctx, n.pipeline.State(), member.Pod, member.Object.Namespace)
 		if !runs {
 			continue
 		}
@@ -74,7 +62,7 @@ func (n *Network) addControllers(ctx context.Context) {
 // dialBest gives the controller the address that is most likely to work, so that a closed port
 // alongside an open one is not reported.
 func (n *Network) dialBest(ctx context.Context, link *controllerLink) {
-	var best *Address
+	var best *links.Address
 	var answer mesh.Answer
 	client, all := link.from.client, slices.Concat(link.addresses, link.others)
 	for i, to := range all {
@@ -84,17 +72,17 @@ func (n *Network) dialBest(ctx context.Context, link *controllerLink) {
 		}
 	}
 	if best != nil {
-		client.Dials = append(slices.DeleteFunc(client.Dials, func(to Address) bool { return slices.Contains(all, to) }), *best)
+		client.Dials = append(slices.DeleteFunc(client.Dials, func(to links.Address) bool { return slices.Contains(all, to) }), *best)
 	}
 }
 
 // bootstrapAddresses returns the addresses in a list that lead to visible brokers. The others may
 // belong to a cluster that is not deployed yet.
-func (n *Network) bootstrapAddresses(ctx context.Context, from *Member, list string) (all []Address) {
+func (n *Network) bootstrapAddresses(ctx context.Context, from *Member, list string) (all []links.Address) {
 	parsed, _ := clientconfig.Parse(list, clientconfig.KafkaPort)
 	for _, to := range parsed {
-		if server := n.follow(ctx, n.tracer, from, Address(to)).Server; server != nil && len(server.Ports) > 0 {
-			all = append(all, Address(to))
+		if server := n.follow(ctx, n.tracer, from, links.Address(to)).Server; server != nil && len(server.Ports) > 0 {
+			all = append(all, links.Address(to))
 		}
 	}
 	return all
@@ -102,7 +90,7 @@ func (n *Network) bootstrapAddresses(ctx context.Context, from *Member, list str
 
 // brokerAddresses returns the Service ports at which the brokers of a namespace accept clients: those
 // for the given pod ports, and the others. Headless Services come last.
-func (n *Network) brokerAddresses(ctx context.Context, namespace string, ports []int) (matching, others []Address) {
+func (n *Network) brokerAddresses(ctx context.Context, namespace string, ports []int) (matching, others []links.Address) {
 	services, _ := n.state.Objects(ctx, surroundings.Service, namespace)
 	for _, headless := range []bool{false, true} {
 		for _, service := range services {
@@ -112,7 +100,7 @@ func (n *Network) brokerAddresses(ctx context.Context, namespace string, ports [
 					continue
 				}
 				number, _ := port.Get("port").Int()
-				to := Address{Host: service.Root.At("metadata", "name").Text() + "." + namespace + ".svc", Port: int(number)}
+				to := links.Address{Host: service.Root.At("metadata", "name").Text() + "." + namespace + ".svc", Port: int(number)}
 				if headless {
 					to.Port = target
 				}
@@ -150,7 +138,7 @@ func (n *Network) assumedLinks(ctx context.Context, from *Member) (all []control
 		_, known := n.state.Object(ctx, kind, namespace, name)
 		return from != nil || known == surroundings.Found
 	}
-	unsure, seen := n.pipeline.settings.Roles.Controller == "", map[string]bool{}
+	unsure, seen := n.pipeline.Settings().Roles.Controller == "", map[string]bool{}
 	for _, server := range n.servers {
 		namespace := server.Object.Namespace
 		// Without settings, only brokers with mesh identity are likely to be managed.
@@ -158,7 +146,7 @@ func (n *Network) assumedLinks(ctx context.Context, from *Member) (all []control
 			continue
 		}
 		seen[namespace] = true
-		home, name, ok := n.pipeline.controllerAccount(namespace, described)
+		home, name, ok := n.pipeline.ControllerAccount(namespace, described)
 		if !ok {
 			continue
 		}
@@ -166,7 +154,7 @@ func (n *Network) assumedLinks(ctx context.Context, from *Member) (all []control
 		if from == nil {
 			link.from = n.controllerStandIn(ctx, home, name)
 		}
-		if link.addresses, link.others = n.brokerAddresses(ctx, namespace, n.pipeline.settings.Identity.Ports); len(link.addresses) == 0 {
+		if link.addresses, link.others = n.brokerAddresses(ctx, namespace, n.pipeline.Settings().Identity.Ports); len(link.addresses) == 0 {
 			link.addresses, link.others = link.others, nil
 		}
 		all = append(all, link)
@@ -248,7 +236,7 @@ func (n *Network) blockedController(ctx context.Context, link *controllerLink) *
 }
 
 // allFail returns the connection to the first address if those to all of them fail, and otherwise nil.
-func (n *Network) allFail(ctx context.Context, tracer *links.Tracer, from *Member, addresses []Address) (first *links.Connection) {
+func (n *Network) allFail(ctx context.Context, tracer *links.Tracer, from *Member, addresses []links.Address) (first *links.Connection) {
 	fails := func(c *links.Connection) bool {
 		return c != nil && objects.Ending(c) != nil && reportableHop(from, c) != nil
 	}

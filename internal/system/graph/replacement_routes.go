@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"context"
@@ -13,7 +13,7 @@ import (
 
 // route is an address that leads to a single pod.
 type route struct {
-	Address
+	links.Address
 	usage links.Usage
 	// pod is nil for a server that is outside the cluster, or was not read.
 	pod *replacedPod
@@ -61,7 +61,7 @@ func (r *replacement) routesOf(ctx context.Context, from *replacedPod) []*route 
 
 // add adds a route to each server behind the Service of an address. The config is only read for one
 // address of each Service and port, so the pod that it names does not matter.
-func (s *routeSearch) add(ctx context.Context, to Address, usage links.Usage) {
+func (s *routeSearch) add(ctx context.Context, to links.Address, usage links.Usage) {
 	service, _ := s.before.resolve(ctx, s.from.member, to.Host)
 	behind := s.behind(service.Service, service.Namespace)
 	if len(behind) == 0 {
@@ -125,7 +125,7 @@ func (s *routeSearch) addAdvertised(ctx context.Context, broker *replacedPod, li
 			host = pod.replica().IP.String()
 		}
 		if number, err := strconv.Atoi(text); err == nil {
-			s.addDirect(ctx, &route{Address: Address{Host: host, Port: number}, usage: usage, pod: pod})
+			s.addDirect(ctx, &route{Address: links.Address{Host: host, Port: number}, usage: usage, pod: pod})
 		}
 	}
 }
@@ -169,7 +169,7 @@ func (s *routeSearch) guess(ctx context.Context) {
 			continue
 		}
 		for _, number := range numbers {
-			s.addDirect(ctx, &route{Address: Address{Host: pod.hostUnder(pod.replica().Subdomain), Port: number}, pod: pod, guessed: true})
+			s.addDirect(ctx, &route{Address: links.Address{Host: pod.hostUnder(pod.replica().Subdomain), Port: number}, pod: pod, guessed: true})
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
@@ -27,14 +28,14 @@ var (
 // unknown. It returns nil for all other objects.
 //
 // A ConfigMap only counts if no other client uses it, which bind decides.
-func (p *Pipeline) otherClient(ctx context.Context, request Request) *links.Client {
-	client := p.objectClient(ctx, request)
+func otherClient(ctx context.Context, request pipeline.Request, state surroundings.Surroundings) *links.Client {
+	client := objectClient(ctx, request, state)
 	if client == nil || client.Pod != nil || workloadRef(client) != nil || len(client.UnresolvedBootstraps()) > 0 {
 		return client
 	}
 	// In a ConfigMap or a server's resource, Kafka's usual ports are more likely those of listeners.
 	byPort := client.Object.Kind != surroundings.ConfigMapKind.Name && operators.ReadResource(request.Root) == nil
-	if slices.ContainsFunc(client.Dials, func(to Address) bool {
+	if slices.ContainsFunc(client.Dials, func(to links.Address) bool {
 		return client.UsageOf(to).Protocol != links.OtherProtocol || byPort && 9092 <= to.Port && to.Port <= 9098
 	}) {
 		return client
@@ -43,7 +44,7 @@ func (p *Pipeline) otherClient(ctx context.Context, request Request) *links.Clie
 }
 
 // objectClient returns an object with whatever addresses it has, or nil if its kind has no client config.
-func (p *Pipeline) objectClient(ctx context.Context, request Request) *links.Client {
+func objectClient(ctx context.Context, request pipeline.Request, state surroundings.Surroundings) *links.Client {
 	root := request.Root
 	if !mayConfigureClient(surroundings.KindOf(root), root) {
 		return nil
@@ -57,13 +58,13 @@ func (p *Pipeline) objectClient(ctx context.Context, request Request) *links.Cli
 	end := &links.End{Proxy: mesh.Membership{Answer: mesh.Unknown, Reason: "the pods that use this " + name.Kind + " are unknown", Node: root}}
 	if template := podTemplate(root, name); template != nil {
 		pod := document.View(textField("apiVersion", "v1"), textField("kind", "Pod"), cmp.Or(template.Get("metadata"), document.View()).As("metadata"), template.Get("spec"))
-		end = links.NewEnd(ctx, surroundings.Object{Root: withoutNamespace(pod)}, name.Namespace, p.surroundings)
+		end = links.NewEnd(ctx, surroundings.Object{Root: withoutNamespace(pod)}, name.Namespace, state)
 		if !end.Proxy.Node.Source.Written {
 			end.Proxy.Node = root
 		}
 	}
 	end.Object, end.In = name, in
-	return links.NewObjectClient(ctx, end, p.surroundings)
+	return links.NewObjectClient(ctx, end, state)
 }
 
 // mayConfigureClient rules out the kinds whose addresses are routes, policies or schemas, and those
@@ -125,7 +126,7 @@ func withLabels(metadata, spec *document.Node, added ...*document.Node) *documen
 }
 
 // workloadRef returns the reference of a Rollout that takes its pod template from another workload, or nil.
-func workloadRef(client *Client) *document.Node {
+func workloadRef(client *links.Client) *document.Node {
 	if client.Pod != nil || surroundings.KindOf(client.In.Root) != rolloutKind {
 		return nil
 	}
@@ -134,10 +135,10 @@ func workloadRef(client *Client) *document.Node {
 
 // bind completes the clients that depend on other ones, and returns those that add nothing: the
 // ConfigMaps that a client uses.
-func bind(clients []*Client) (redundant map[*Client]bool) {
+func bind(clients []*links.Client) (redundant map[*links.Client]bool) {
 	bindToOperator(clients)
 	bindConnectors(clients)
-	known := map[verdict.Object]*Client{}
+	known := map[verdict.Object]*links.Client{}
 	for _, client := range clients {
 		if client.Pod != nil {
 			known[verdict.Object{Kind: client.Object.Kind, Namespace: client.Object.Namespace, Name: client.Object.Name}] = client
@@ -146,7 +147,7 @@ func bind(clients []*Client) (redundant map[*Client]bool) {
 			known[verdict.Object{Kind: surroundings.ConfigMapKind.Name, Namespace: client.Object.Namespace, Name: name}] = client
 		}
 	}
-	redundant = map[*Client]bool{}
+	redundant = map[*links.Client]bool{}
 	for _, client := range clients {
 		name := verdict.Object{Kind: client.Object.Kind, Namespace: client.Object.Namespace, Name: client.Object.Name}
 		if name.Kind == surroundings.ConfigMapKind.Name && known[name] != nil {
@@ -166,7 +167,7 @@ func bind(clients []*Client) (redundant map[*Client]bool) {
 
 // Clients returns every object that may open connections: workloads, Strimzi's and KEDA's resources,
 // and any other object that holds an address.
-func (p *Pipeline) Clients(ctx context.Context, objects iter.Seq[Request]) (all []*Client) {
+func Clients(ctx context.Context, p *pipeline.Pipeline, objects iter.Seq[pipeline.Request]) (all []*links.Client) {
 	for request := range objects {
 		if client := p.Client(ctx, request); client != nil {
 			if isRunningPod(request.Root) { // the labels of its namespace only apply to its successor
@@ -177,21 +178,21 @@ func (p *Pipeline) Clients(ctx context.Context, objects iter.Seq[Request]) (all 
 			all = append(all, client)
 			continue
 		}
-		if scaler := p.scaler(ctx, request); scaler != nil {
+		if scaler := scalerOf(ctx, request, p.State()); scaler != nil {
 			all = append(all, scaler.client)
 		}
 		if surroundings.KindOf(request.Root) == surroundings.ConfigMapKind {
-			if client := p.otherClient(ctx, request); client != nil {
+			if client := otherClient(ctx, request, p.State()); client != nil {
 				all = append(all, client)
 			}
-		} else if pods := p.dependents(ctx, request); pods != nil {
+		} else if pods := dependents(ctx, request, p.State()); pods != nil {
 			all = append(all, pods...)
-		} else if client := p.objectClient(ctx, request); client != nil && (client.Pod != nil || len(client.Dials)+len(client.UnresolvedBootstraps()) > 0) {
+		} else if client := objectClient(ctx, request, p.State()); client != nil && (client.Pod != nil || len(client.Dials)+len(client.UnresolvedBootstraps()) > 0) {
 			all = append(all, client)
 		}
 	}
 	redundant := bind(all)
-	return slices.DeleteFunc(all, func(client *Client) bool { return redundant[client] })
+	return slices.DeleteFunc(all, func(client *links.Client) bool { return redundant[client] })
 }
 
 func isRunningPod(root *document.Node) bool {

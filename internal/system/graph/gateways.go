@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -15,7 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-func routesOf(request Request) links.Routes {
+func routesOf(request pipeline.Request) links.Routes {
 	return links.Routes{
 		Object:    surroundings.Object{Root: request.Root, Document: request.Document},
 		Namespace: cmp.Or(workload.Identify(request.Root).Namespace, request.Namespace),
@@ -54,7 +55,7 @@ func (n *Network) entering(ctx context.Context) []*links.Connection {
 var byGateway = []verdict.Code{verdict.LinkAdvertised, verdict.LinkGatewayTLS, verdict.LinkOneRoute}
 
 // addBlockedIngress adds the external connections that are certain to fail.
-func (n *Network) addBlockedIngress(ctx context.Context, all BlockedConnections) {
+func (n *Network) addBlockedIngress(ctx context.Context, all pipeline.BlockedConnections) {
 	type failed struct {
 		code verdict.Code
 		at   script.Place

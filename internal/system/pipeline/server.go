@@ -11,16 +11,15 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// server returns the pods at an end with their listening ports, after admission unless SkipMutators
-// is set. w is the recognized workload, or nil. Its cluster is left to assignClusters.
-func (p *Pipeline) server(ctx context.Context, request Request, end *links.End, w *workload.Workload) (*links.Server, error) {
+// Server returns the pods at an end with their listening ports, after admission unless SkipMutators
+// is set. w is the recognized workload, or nil. Its cluster is left to the caller.
+func (p *Pipeline) Server(ctx context.Context, request Request, end *links.End, w *workload.Workload) (*links.Server, error) {
 	server := &links.Server{End: end}
 	replicas := request.Replicas
 	if replicas == nil {
@@ -57,20 +56,6 @@ func (p *Pipeline) server(ctx context.Context, request Request, end *links.End, 
 		}
 	}
 	return server, nil
-}
-
-// assignClusters gives the brokers of each Kafka cluster a common key.
-func (n *Network) assignClusters() {
-	var nodes []*topology.Node
-	for _, server := range n.servers {
-		nodes = append(nodes, n.nodes[server])
-	}
-	index := topology.NewIndex(nodes)
-	for server, node := range n.nodes {
-		if server.Broker {
-			server.Cluster = strconv.Itoa(int(index.ClusterOf(node)))
-		}
-	}
 }
 
 // withPodListeners returns the workload as its first pod runs it, if that reveals listeners which the

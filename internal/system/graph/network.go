@@ -1,13 +1,17 @@
-package pipeline
+// Package graph connects the clients and servers among a set of objects. It asks package links for each
+// connection, and adds what depends on the whole set: principals, operators, gateways and restarts.
+package graph
 
 import (
 	"cmp"
 	"context"
+	"strconv"
 
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -26,14 +30,14 @@ type Network struct {
 	extent   Extent
 	managed  []*managed
 	state    surroundings.Surroundings
-	pipeline *Pipeline
+	pipeline *pipeline.Pipeline
 	servers  []*links.Server
 	// tracer traces connections in state. failures does the same for the rules, and whole as if the
 	// visible policies were the only ones.
 	tracer, failures, whole *links.Tracer
 	listeners               map[*links.Server][]pods.ClientListener
 	// sources maps each server to the object it came from.
-	sources map[*links.Server]Request
+	sources map[*links.Server]pipeline.Request
 	// nodes holds the servers that are Kafka nodes, apart from those that operators' resources describe.
 	nodes map[*links.Server]*topology.Node
 	// failedStartups caches startupFailure.
@@ -55,7 +59,7 @@ type Network struct {
 // Member is a workload in a Network.
 type Member struct {
 	*links.End
-	client *Client
+	client *links.Client
 	// scales is the KEDA resource on whose behalf KEDA's operator connects, or the zero Object.
 	scales verdict.Object
 	// underReview is false for context. absent is true for pods that an operator has not created
@@ -130,11 +134,11 @@ const (
 	Running
 )
 
-// Network builds the graph of clients and servers. requests are the objects under review, and
+// New builds the graph of clients and servers. requests are the objects under review, and
 // others are their context.
-func (p *Pipeline) Network(ctx context.Context, requests, others []Request, extent Extent) (*Network, error) {
+func New(ctx context.Context, p *pipeline.Pipeline, requests, others []pipeline.Request, extent Extent) (*Network, error) {
 	n := &Network{
-		pipeline: p, extent: extent, sources: map[*links.Server]Request{}, reviewed: map[verdict.Object]bool{},
+		pipeline: p, extent: extent, sources: map[*links.Server]pipeline.Request{}, reviewed: map[verdict.Object]bool{},
 		listeners: map[*links.Server][]pods.ClientListener{}, nodes: map[*links.Server]*topology.Node{},
 		failedStartups: map[*links.Server]*startupFailure{},
 	}
@@ -150,7 +154,7 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 	}
 	n.addOperators(ctx)
 	n.bindScalers()
-	n.state = p.surroundings
+	n.state = p.State()
 	switch extent {
 	case Part:
 	case Whole:
@@ -193,7 +197,7 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 			n.reviewedRoutes++
 		}
 	}
-	if scaler := p.scaler(ctx, request); scaler != nil {
+	if scaler := scalerOf(ctx, request, p.State()); scaler != nil {
 		scaler.underReview, n.Members = underReview, append(n.Members, scaler)
 		if surroundings.KindOf(request.Root) != surroundings.ScaledJob { // its jobs are clients too
 			return nil
@@ -202,22 +206,22 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 	if surroundings.KindOf(request.Root) == surroundings.StrimziUser {
 		n.users = append(n.users, p.Grants(ctx, request))
 	}
-	if m := operator.Describe(ctx, object, request.Namespace, p.surroundings); m != nil {
+	if m := operator.Describe(ctx, object, request.Namespace, p.State()); m != nil {
 		n.addModel(m, request, underReview)
 		return nil
 	}
 	if hasFinished(request.Root) {
 		return nil
 	}
-	end := links.NewEnd(ctx, object, request.Namespace, p.surroundings)
+	end := links.NewEnd(ctx, object, request.Namespace, p.State())
 	if end == nil {
-		if client := p.otherClient(ctx, request); client != nil {
+		if client := otherClient(ctx, request, p.State()); client != nil {
 			n.Members = append(n.Members, &Member{End: client.End, client: client, underReview: underReview})
 		}
 		return nil
 	}
-	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
-	server, err := p.server(ctx, request, end, w)
+	w := p.Recognize(ctx, request.Root, request.Namespace)
+	server, err := p.Server(ctx, request, end, w)
 	if err != nil {
 		return err
 	}
@@ -226,10 +230,10 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 	}
 	end.Doubt, server.Definition, server.Definitions = one.doubt, one.index, one.count
 	n.servers, n.sources[server] = append(n.servers, server), request
-	if node := topology.NodeOf(ctx, w, p.surroundings); node != nil {
+	if node := topology.NodeOf(ctx, w, p.State()); node != nil {
 		n.nodes[server] = node
 	}
-	n.Members = append(n.Members, &Member{End: end, client: links.NewClient(ctx, end, w, p.surroundings), server: server, underReview: underReview, patched: one.patched})
+	n.Members = append(n.Members, &Member{End: end, client: links.NewClient(ctx, end, w, p.State()), server: server, underReview: underReview, patched: one.patched})
 	return nil
 }
 
@@ -238,4 +242,18 @@ func nameIn(object surroundings.Object, namespace string) verdict.Object {
 	name := workload.Identify(object.Root)
 	name.Namespace = cmp.Or(name.Namespace, namespace)
 	return name
+}
+
+// assignClusters gives the brokers of each Kafka cluster a common key.
+func (n *Network) assignClusters() {
+	var nodes []*topology.Node
+	for _, server := range n.servers {
+		nodes = append(nodes, n.nodes[server])
+	}
+	index := topology.NewIndex(nodes)
+	for server, node := range n.nodes {
+		if server.Broker {
+			server.Cluster = strconv.Itoa(int(index.ClusterOf(node)))
+		}
+	}
 }

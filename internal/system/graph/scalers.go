@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -20,9 +21,9 @@ import (
 // Kafka for all KEDA resources. kedaOperator is also the app label of its pods.
 const kedaOperator, kedaNamespace = "keda-operator", "keda"
 
-// scaler returns KEDA's operator as a client of the Kafka triggers in a ScaledObject or ScaledJob.
+// scalerOf returns KEDA's operator as a client of the Kafka triggers in a ScaledObject or ScaledJob.
 // It returns nil for other objects, and if there is no Kafka trigger.
-func (p *Pipeline) scaler(ctx context.Context, request Request) *Member {
+func scalerOf(ctx context.Context, request pipeline.Request, state surroundings.Surroundings) *Member {
 	kind := surroundings.KindOf(request.Root)
 	if kind != surroundings.ScaledObject && kind != surroundings.ScaledJob {
 		return nil
@@ -48,7 +49,7 @@ func (p *Pipeline) scaler(ctx context.Context, request Request) *Member {
 		In:     surroundings.Object{Root: request.Root, Document: request.Document},
 		Proxy:  mesh.Membership{Answer: mesh.Unknown, Reason: "its Deployment was not found", Node: at},
 	}
-	client := links.NewAsking(ctx, end, strings.Join(servers, ","), p.surroundings)
+	client := links.NewAsking(ctx, end, strings.Join(servers, ","), state)
 	for i, trigger := range triggers {
 		if variable := trigger.At("metadata", "bootstrapServersFromEnv"); servers[i] == "" {
 			client.AddUnresolved(links.Unresolved{
@@ -58,7 +59,7 @@ func (p *Pipeline) scaler(ctx context.Context, request Request) *Member {
 		}
 		addresses, _ := clientconfig.Parse(servers[i], clientconfig.KafkaPort)
 		for _, to := range addresses {
-			client.SetUsage(Address(to), links.Usage{Protocol: links.Kafka, Security: triggerSecurity(trigger, end.In)})
+			client.SetUsage(links.Address(to), links.Usage{Protocol: links.Kafka, Security: triggerSecurity(trigger, end.In)})
 		}
 	}
 	return &Member{End: end, scales: named, client: client}
@@ -93,7 +94,7 @@ func triggerSecurity(trigger *document.Node, in surroundings.Object) links.Secur
 // bindScalers gives the scalers and Rollouts their pods, and removes the ConfigMaps that another
 // member uses.
 func (n *Network) bindScalers() {
-	var clients []*Client
+	var clients []*links.Client
 	for _, member := range n.Members {
 		if member.client != nil {
 			clients = append(clients, member.client)
@@ -104,8 +105,10 @@ func (n *Network) bindScalers() {
 }
 
 // bindToOperator gives each scaler the pod of KEDA's operator, if that is among the clients.
-func bindToOperator(clients []*Client) {
-	at := slices.IndexFunc(clients, func(client *Client) bool { return client.Pod.At("metadata", "labels", "app").Text() == kedaOperator })
+func bindToOperator(clients []*links.Client) {
+	at := slices.IndexFunc(clients, func(client *links.Client) bool {
+		return client.Pod.At("metadata", "labels", "app").Text() == kedaOperator
+	})
 	if at < 0 {
 		return
 	}

@@ -1,8 +1,7 @@
-package pipeline
+package graph
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"net/netip"
 	"slices"
@@ -14,53 +13,10 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
-	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/surroundings"
 )
-
-// Doors returns the client listeners and the authorizer config of the brokers that an object runs
-// or describes. Both are nil for other objects. Unless SkipMutators is set, the result reflects the
-// pods after admission into a mesh.
-func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.ClientListener, *pods.Authorization, error) {
-	if listeners, authorization := pods.Described(request.Root, request.Namespace); authorization != nil {
-		authorization.UserOperator = operator.UserOperator(ctx, request.Root, authorization.Cluster.Namespace, p.surroundings)
-		pods.TraceDescribed(ctx, listeners, request.Root, p.surroundings)
-		return inTrustDomain(ctx, listeners, mesh.Sidecar{}, p.surroundings), authorization, nil
-	}
-	w, state, err := p.admitted(ctx, request)
-	if err != nil || !runsBroker(w) {
-		return nil, nil, err
-	}
-	listeners, authorization := pods.Doors(ctx, w, state)
-	if requested := mutators.NewReview(w, nil, &p.settings, state, w.Object.Namespace).IdentityRequest(ctx); !request.SkipMutators && requested.Enforced && !requested.Plaintext {
-		if err := p.settings.CheckTrustDomain(state.Mesh(ctx).TrustDomain); err != nil {
-			return nil, nil, err
-		}
-		for i := range listeners {
-			if listeners[i].By == pods.KnownByNothing && p.settings.Identity.Unconfigured() {
-				listeners[i].By, listeners[i].NeedsSettings = pods.KnownUnseen, true
-			}
-		}
-	}
-	return inTrustDomain(ctx, listeners, w.Sidecar, state), authorization, nil
-}
-
-// inTrustDomain sets the listeners' trust domain to the mesh's, if that is known.
-func inTrustDomain(ctx context.Context, listeners []pods.ClientListener, proxy mesh.Sidecar, state surroundings.Surroundings) []pods.ClientListener {
-	if domain, known := mesh.TrustDomain(ctx, proxy, state); known {
-		for i := range listeners {
-			listeners[i].SetTrustDomain(domain)
-		}
-	}
-	return listeners
-}
-
-// Grants returns the ACLs that an object defines, or nil if it defines none.
-func (p *Pipeline) Grants(ctx context.Context, request Request) *objects.ACLSource {
-	return objects.Grants(ctx, request.Root, request.Namespace, p.surroundings)
-}
 
 // ClientIdentity is the principal that brokers assign to a client.
 type ClientIdentity struct {
@@ -78,7 +34,7 @@ type ClientIdentity struct {
 }
 
 // Arrive returns a client's identity on a listener. users lists the known KafkaUsers.
-func Arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
+func Arrive(client *links.Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
 	found := arrive(client, listener, users)
 	if listener.By != pods.KnownByMesh || found.Refused {
 		return found
@@ -110,7 +66,7 @@ func Arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLS
 
 // arrive is like Arrive for a connection that is known to pass through the client's sidecar, if it has
 // one, and through no waypoint.
-func arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
+func arrive(client *links.Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
 	switch listener.By {
 	case pods.KnownByMesh:
 		return meshIdentity(client, listener)
@@ -140,8 +96,8 @@ func arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLS
 }
 
 // tokenIdentity returns a client's identity on a listener for service account tokens, which may take passwords too.
-func tokenIdentity(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
-	usesPassword := slices.ContainsFunc(client.Dials, func(to Address) bool {
+func tokenIdentity(client *links.Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
+	usesPassword := slices.ContainsFunc(client.Dials, func(to links.Address) bool {
 		return !slices.Contains([]string{"", "OAUTHBEARER"}, client.UsageOf(to).Security.Mechanism) &&
 			slices.ContainsFunc(listener.Addresses, func(at pods.Address) bool { return at.Port == to.Port })
 	})
@@ -172,7 +128,7 @@ func tokenIdentity(client *Client, listener *pods.ClientListener, users []*objec
 }
 
 // meshIdentity returns a client's identity on a listener that uses mesh identity.
-func meshIdentity(client *Client, listener *pods.ClientListener) ClientIdentity {
+func meshIdentity(client *links.Client, listener *pods.ClientListener) ClientIdentity {
 	_, account, _ := strings.Cut(client.Account(), "/sa/")
 	because := "the mesh authenticates its service account"
 	rejected, why, fix := listener.RejectsAmbient()
@@ -216,7 +172,7 @@ func serves(listener *pods.ClientListener, user *objects.ACLSource) bool {
 
 // readsPassword reports whether a client names the Secret and the key from which a KafkaUser takes its
 // password. The Secret alone proves nothing, because users often share one.
-func readsPassword(client *Client, user *objects.ACLSource) bool {
+func readsPassword(client *links.Client, user *objects.ACLSource) bool {
 	if user.PasswordKey == "" || !client.Secrets[user.PasswordSecret] {
 		return false
 	}
@@ -235,7 +191,7 @@ func readsPassword(client *Client, user *objects.ACLSource) bool {
 
 // kafkaUserOf returns the Strimzi KafkaUser whose Secret or password the client uses, or nil unless
 // there is exactly one. The operator creates that Secret in the user's namespace.
-func kafkaUserOf(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) (found *objects.ACLSource) {
+func kafkaUserOf(client *links.Client, listener *pods.ClientListener, users []*objects.ACLSource) (found *objects.ACLSource) {
 	for _, user := range users {
 		certified := strings.HasPrefix(user.Principal, "User:CN=")
 		if user.Principal == "" || !serves(listener, user) || certified != (listener.By == pods.KnownByCertificate) ||
@@ -249,4 +205,12 @@ func kafkaUserOf(client *Client, listener *pods.ClientListener, users []*objects
 		found = user
 	}
 	return found
+}
+
+// IdentityOn returns the identity that the member has on a listener, which need not exist yet.
+func (m *Member) IdentityOn(listener *pods.ClientListener) ClientIdentity {
+	if m.client == nil {
+		return ClientIdentity{Because: "it has no pod to inspect"}
+	}
+	return Arrive(m.client, listener, nil)
 }

@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/model/running"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -16,7 +17,7 @@ import (
 
 // Unruled returns, per server, the DestinationRules that clients need to reach servers outside the
 // mesh.
-func (n *Network) Unruled(ctx context.Context) (all []ObjectCompanions) {
+func (n *Network) Unruled(ctx context.Context) (all []pipeline.ObjectCompanions) {
 	seen := map[*links.Server]bool{}
 	for _, member := range n.Members {
 		if ctx.Err() != nil {
@@ -29,7 +30,7 @@ func (n *Network) Unruled(ctx context.Context) (all []ObjectCompanions) {
 			}
 			if missing := n.missingRules(ctx, member, to, one); missing != nil {
 				seen[one.Server] = true
-				all = append(all, ObjectCompanions{Object: one.Server.Object, Recognised: true, Missing: missing})
+				all = append(all, pipeline.ObjectCompanions{Object: one.Server.Object, Recognised: true, Missing: missing})
 			}
 		}
 	}
@@ -43,7 +44,7 @@ func (n *Network) isReviewed(end *links.End) bool {
 
 // missingRules returns the DestinationRules that would unblock a connection. It returns nil if they
 // would not, or if one of them could break another client.
-func (n *Network) missingRules(ctx context.Context, from *Member, to Address, c *links.Connection) (missing []companions.Companion) {
+func (n *Network) missingRules(ctx context.Context, from *Member, to links.Address, c *links.Connection) (missing []companions.Companion) {
 	if len(c.Unruled) == 0 {
 		return nil
 	}
@@ -83,7 +84,7 @@ func (n *Network) missingRules(ctx context.Context, from *Member, to Address, c 
 }
 
 // missingRuleFact returns the result of missingRules as a fact for the rules.
-func (n *Network) missingRuleFact(ctx context.Context, from *Member, to Address, c *links.Connection) *facts.Companion {
+func (n *Network) missingRuleFact(ctx context.Context, from *Member, to links.Address, c *links.Connection) *facts.Companion {
 	var all *facts.Companion
 	for _, one := range n.missingRules(ctx, from, to, c) {
 		text, err := one.YAML(c.Server.Object)

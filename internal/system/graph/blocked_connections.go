@@ -1,4 +1,4 @@
-package pipeline
+package graph
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -29,15 +30,10 @@ var (
 	}
 )
 
-// BlockedConnections maps clients to their connections that are certain to fail or that rely on
-// protocol detection. Connections with the same cause in a manifest are merged under the first
-// client.
-type BlockedConnections map[verdict.Object][]*objects.Connection
-
 // Endings traces the connections from the workloads under review to Kafka and ZooKeeper, and
 // returns the blocked ones.
-func (n *Network) Endings(ctx context.Context) BlockedConnections {
-	all := &blockedCollector{BlockedConnections{}, map[blockedKey]*objects.Connection{}}
+func (n *Network) Endings(ctx context.Context) pipeline.BlockedConnections {
+	all := &blockedCollector{pipeline.BlockedConnections{}, map[blockedKey]*objects.Connection{}}
 	for _, member := range n.Members {
 		if ctx.Err() != nil {
 			return nil
@@ -58,7 +54,7 @@ func (n *Network) Endings(ctx context.Context) BlockedConnections {
 // addBlocked adds the blocked connections to the addresses in a member's config.
 func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member *Member) {
 	replication, replicates := n.replicationAddress(ctx, member)
-	record := func(to Address, one *links.Connection, depends objects.Dependency) {
+	record := func(to links.Address, one *links.Connection, depends objects.Dependency) {
 		hop := reportableHop(member, one)
 		if replicates && to == replication {
 			one, hop = replicationFailure(member, one)
@@ -108,7 +104,7 @@ func isSpare(c *links.Connection, all []*links.Connection) bool {
 
 // blockedCollector builds BlockedConnections, merging connections with the same cause and fix.
 type blockedCollector struct {
-	BlockedConnections
+	pipeline.BlockedConnections
 	first map[blockedKey]*objects.Connection
 }
 
@@ -161,14 +157,4 @@ func reportableHop(from *Member, c *links.Connection) *links.Hop {
 	default:
 		return nil
 	}
-}
-
-// of returns the blocked connections of the object under review, as rule inputs.
-func (e BlockedConnections) of(root *document.Node, name verdict.Object) (all []facts.Instance) {
-	for _, one := range e[name] {
-		own := *one
-		own.Root = root
-		all = append(all, &own)
-	}
-	return all
 }
