@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/sluice-dev/sluice/document"
@@ -19,7 +20,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
 	"github.com/sluice-dev/sluice/internal/network/unwatched"
-	"github.com/sluice-dev/sluice/internal/rules/restfacts"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -143,7 +143,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	sites := multicluster.Read(ctx, state)
 	var operators []surroundings.Object
 	var nodes drift.Nodes
-	withPolicies := restfacts.WithPolicies(ctx, func() surroundings.Surroundings { return unwatched.WithPolicies(ctx, state, c.ObjectsOf) })
+	withPolicies := sync.OnceValue(func() surroundings.Surroundings { return unwatched.WithPolicies(ctx, state, c.ObjectsOf) })
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		if err != nil {
@@ -162,7 +162,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 			}
 			return nil
 		}
-		result, err := review.Review(withPolicies, pipeline.Request{Root: root, SkipMutators: true})
+		result, err := review.Review(ctx, pipeline.Request{Root: root, SkipMutators: true, Policies: withPolicies})
 		if err != nil {
 			return err
 		}

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/acl/restserver"
 	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
@@ -197,9 +196,9 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	all.files.Described, all.files.Clients = review.Described, clients
 	unchanged := newImpact(a, inputs, graph.Whole)
 	all.gap = unread.First(review.Unread(), (*unread.Scope).MayHideClients)
-	withRoles := restserver.WithRoles(ctx, aclinput.RESTRoles(ctx, a, review, inputs, cluster))
+	all.files.Roles = aclinput.RESTRoles(ctx, a, review, inputs, cluster)
 	for _, in := range inputs {
-		failed, err := all.input(withRoles, review, in)
+		failed, err := all.input(ctx, review, in)
 		if err != nil {
 			return err
 		}

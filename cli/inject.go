@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
-	"github.com/sluice-dev/sluice/internal/meshid/superusers"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
@@ -177,7 +176,8 @@ func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 	unchanged := newImpact(in.App, inputs, graph.Part)
 	patched := map[string][]byte{}
 	superUsers := superUserOutcome{requested: len(in.superUsers) > 0}
-	err = review.Run(superusers.Request(ctx, in.superUsers), inputs, func(result *app.ReviewedInput) error {
+	review.Request.SuperUsers = in.superUsers
+	err = review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
 		superUsers.take(result.Report)
 		if content := patchedContent(result); content != nil {

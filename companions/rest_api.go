@@ -29,10 +29,22 @@ type restPolicySpec struct {
 	Rules    []restapi.Rule `yaml:"rules"`
 }
 
+// rolesOf returns nil unless the inputs provide the Roles.
+func rolesOf(inputs Inputs) restserver.Resolver {
+	switch inputs := inputs.(type) {
+	case withClients:
+		return rolesOf(inputs.Inputs)
+	case interface{ Roles() restserver.Resolver }:
+		return inputs.Roles()
+	default:
+		return nil
+	}
+}
+
 // restAPI generates the objects that enforce Roles on Connect or a registry. It reports whether the
 // workload has a REST API, and the caller has provided the Roles.
 func (s *generator) restAPI(ctx context.Context) bool {
-	resolve := restserver.RolesIn(ctx)
+	resolve := rolesOf(s.inputs)
 	if resolve == nil {
 		return false
 	}

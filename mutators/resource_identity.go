@@ -105,7 +105,7 @@ func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
 	}
 	p.enableFeatures(ctx, review, adapter, taken > 0)
 	adapter.superUsers(review)
-	addSuperUsers(ctx, review, adapter, taken > 0)
+	addSuperUsers(ctx, review, adapter, p.resource.SuperUsers, taken > 0)
 	if taken > 0 && len(review.Changes) == changed && !slices.ContainsFunc(review.Skips, isVersionSkip) {
 		review.skip(verdict.PrincipalAlready, p.Node, "the resource's listeners already use mesh identity")
 	}

@@ -25,8 +25,8 @@ type superUserList struct {
 }
 
 // addSuperUsers makes the service accounts of inject --super-user super users.
-func addSuperUsers(ctx context.Context, review *Review, adapter identityAdapter, hasIdentity bool) {
-	for _, account := range superusers.Requested(ctx) {
+func addSuperUsers(ctx context.Context, review *Review, adapter identityAdapter, accounts []string, hasIdentity bool) {
+	for _, account := range accounts {
 		namespace, serviceAccount, _ := strings.Cut(account, "/")
 		form, _, _ := adapter.setting(identity.NameProperty)
 		name := identity.ID{TrustDomain: review.trustDomain(ctx), Namespace: namespace, Account: serviceAccount}.Name(strings.TrimSpace(form))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -19,7 +20,12 @@ type Resource struct {
 	Operator string
 	// Parts has one entry for each kind of pod.
 	Parts []Part
+
+	requested
 }
+
+// requested lets internal callers ask for more than the settings do.
+type requested = operated.Requests
 
 // Part is the section of a custom resource that describes one kind of pod.
 type Part struct {

@@ -7,8 +7,12 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 )
+
+// Resolver returns what the Roles of a server's Kafka cluster allow on it. stored is its policy, or nil.
+type Resolver func(server *Server, api *restapi.API, stored *restapi.Policy) (*kafkaroles.RESTResult, error)
 
 // Review describes the policy that was compiled for a server. It is zero if there is none.
 type Review struct {

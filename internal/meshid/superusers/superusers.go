@@ -1,10 +1,8 @@
-// Package superusers finds the service accounts among a Kafka cluster's super users, and carries the
-// request to add some.
+// Package superusers finds the service accounts among a Kafka cluster's super users.
 package superusers
 
 import (
 	"cmp"
-	"context"
 	"regexp"
 	"strings"
 
@@ -18,20 +16,6 @@ const (
 	Already verdict.Code = "principal-builder/super-user-already"
 	Skipped verdict.Code = "principal-builder/super-user-skipped"
 )
-
-type requestKey struct{}
-
-// Request asks the mutators that run with the returned context to make service accounts, written as
-// NAMESPACE/NAME, super users. It is no setting, so that the webhook can never be asked to do that.
-func Request(ctx context.Context, accounts []string) context.Context {
-	return context.WithValue(ctx, requestKey{}, accounts)
-}
-
-// Requested returns the accounts of Request.
-func Requested(ctx context.Context) []string {
-	accounts, _ := ctx.Value(requestKey{}).([]string)
-	return accounts
-}
 
 // Remedy is how the brokers of an operator get a service account as a super user.
 const Remedy = "run sluice inject --super-user NAMESPACE/SERVICE-ACCOUNT on the operator's resource, and apply the result"

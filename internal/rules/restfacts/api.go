@@ -4,7 +4,6 @@ package restfacts
 import (
 	"context"
 	"strings"
-	"sync"
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
@@ -62,13 +61,12 @@ type api struct {
 	review     restserver.Review
 }
 
-// Of returns the API of a server, and none for nil. complete is false if more policies may exist.
-func Of(ctx context.Context, server *restserver.Server, complete bool) []facts.Instance {
+// Of returns the API of a server, and none for nil. roles may be nil, and complete is false if more policies may exist.
+func Of(ctx context.Context, server *restserver.Server, roles restserver.Resolver, complete bool) []facts.Instance {
 	if server == nil {
 		return nil
 	}
 	protection, why := server.Protection(ctx)
-	roles, _ := ctx.Value(rolesKey{}).(restserver.Resolver)
 	return []facts.Instance{&api{Server: server, protection: protection, reason: textOf(why), complete: complete, review: server.Review(ctx, roles)}}
 }
 
@@ -79,32 +77,10 @@ func textOf(err error) string {
 	return err.Error()
 }
 
-type rolesKey struct{}
-
-// WithRoles provides the Roles in the manifests. A policy in files lags behind them if the controller maintains it.
-func WithRoles(ctx context.Context, roles restserver.Resolver) context.Context {
-	return context.WithValue(ctx, rolesKey{}, roles)
-}
-
 func (a *api) Named() facts.Subject { return subject }
 func (a *api) Called() string       { return "the REST API of " + a.Object.String() }
 func (a *api) place() facts.Place   { return facts.At(a.At) }
 
 func (a *api) Within() facts.Home {
 	return facts.Home{Object: surroundings.Object{Root: a.In.Root}, Name: a.Object}
-}
-
-type policiesKey struct{}
-
-// WithPolicies provides the policies of a live cluster to the reviews of its pods. They are read on first use.
-func WithPolicies(ctx context.Context, read func() surroundings.Surroundings) context.Context {
-	return context.WithValue(ctx, policiesKey{}, sync.OnceValue(read))
-}
-
-// PoliciesIn returns the state of WithPolicies, or nil.
-func PoliciesIn(ctx context.Context) surroundings.Surroundings {
-	if read, ok := ctx.Value(policiesKey{}).(func() surroundings.Surroundings); ok {
-		return read()
-	}
-	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/acl/restserver"
 	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/operatornet"
@@ -50,6 +51,9 @@ type Files struct {
 	Expose *workload.Exposure
 	// AcrossNetworks requests the objects for clients on other Istio networks.
 	AcrossNetworks bool
+	// Roles requests the policies of REST APIs. Only a command that reads all Roles may set it, because a policy
+	// denies the clients of those that it lacks.
+	Roles restserver.Resolver
 }
 
 // companionInputs implements companions.Inputs.
@@ -87,6 +91,8 @@ func (a companionInputs) Clients() []*links.Client { return a.files.Clients }
 func (a companionInputs) AllClients() bool         { return a.files.AllClients }
 
 func (a companionInputs) Expose() *workload.Exposure { return a.files.Expose }
+
+func (a companionInputs) Roles() restserver.Resolver { return a.files.Roles }
 
 func (a companionInputs) AcrossNetworks() bool { return a.files.AcrossNetworks }
 

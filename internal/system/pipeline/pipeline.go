@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/acl/restserver"
 	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
 	"github.com/sluice-dev/sluice/internal/rules/koperatorfacts"
@@ -123,6 +124,12 @@ type Request struct {
 	Replicas []workload.Replica
 	// Summarise records the reason codes in an annotation. The object must be a pod.
 	Summarise bool
+	// SuperUsers lists the service accounts, as NAMESPACE/NAME, that an operator's resource gets as super users.
+	SuperUsers []string
+	// Roles resolves the Roles in the manifests, which a REST policy in files may lag behind. It may be nil.
+	Roles restserver.Resolver
+	// Policies returns the state of a live cluster with its policies, for the REST APIs of its pods. It may be nil.
+	Policies func() surroundings.Surroundings
 }
 
 // editor returns an editor for root, which is the request's object or a copy of it.
@@ -321,7 +328,7 @@ func (p *Pipeline) resource(ctx context.Context, request *Request, result *Resul
 	if resource == nil {
 		return
 	}
-	result.Recognised = true
+	resource.SuperUsers, result.Recognised = request.SuperUsers, true
 	result.Object.Namespace = cmp.Or(result.Object.Namespace, request.Namespace)
 	editor := request.editor(request.Root)
 	locations := locator{result.Object, request.Document}

@@ -15,18 +15,15 @@ func (p *Pipeline) restAPI(ctx context.Context, request *Request, w *workload.Wo
 	if request.SkipRules || !restserver.IsResource(request.Root) && !restserver.RunsIn(w) {
 		return nil
 	}
-	state := restfacts.PoliciesIn(ctx)
-	running := state != nil
-	switch {
-	case running:
-	case request.Endings == nil:
+	state, running := p.surroundings, request.Policies != nil
+	if running {
+		state = request.Policies()
+	} else if request.Endings == nil {
 		return nil
-	default:
-		state = p.surroundings
 	}
 	client := p.Client(ctx, *request)
 	if client != nil && running {
 		client.AsItRuns()
 	}
-	return restfacts.Of(ctx, restserver.Of(ctx, client, state), running || request.Complete != nil)
+	return restfacts.Of(ctx, restserver.Of(ctx, client, state), request.Roles, running || request.Complete != nil)
 }
