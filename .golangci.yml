@@ -49,6 +49,7 @@ linters:
     - tparallel
     # Architecture.
     - depguard
+    - forbidigo
 
   settings:
     depguard:
@@ -226,6 +227,12 @@ linters:
       default-signifies-exhaustive: true
       ignore-types: # compared with characters, as its documentation says
         - .*jsontext\.Kind
+    forbidigo:
+      analyze-types: true
+      forbid:
+        - pattern: ^mesh\.(ResolveHost|Meanings)$
+          pkg: ^github\.com/sluice-dev/sluice/mesh$
+          msg: use topology.Resolve, which also follows hostAliases, search domains and ExternalName Services
     gocognit:
       min-complexity: 25
     gocritic:
@@ -289,6 +296,8 @@ linters:
       - path: _test\.go
         linters: [gocritic]
         text: "(hugeParam|rangeValCopy|builtinShadow)"
+      - path: (^|/)(internal/model/topology|mesh)/[^/]+\.go$
+        linters: [forbidigo]
 
 formatters:
   enable:

@@ -6,7 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -44,8 +44,8 @@ func (s *generator) advertisedServices(ctx context.Context, port *pods.Port) bro
 		if err != nil {
 			continue
 		}
-		to, known := mesh.ResolveHost(ctx, s.inputs, host, s.namespace())
-		if known == surroundings.Found && !surroundings.Headless(to.Service) && to.Service.Root.At("spec", "externalName") == nil {
+		to, known := topology.ServiceNamed(ctx, s.inputs, host, s.namespace())
+		if known == surroundings.Found && !surroundings.Headless(to.Service) && topology.ExternalName(to.Service) == "" {
 			found.services = append(found.services, to.Service)
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -174,7 +174,7 @@ func (s *generator) existingPath(ctx context.Context, routes []tlsRoute) (path *
 			return nil
 		}
 		host, _ := path.Leads(ctx, s.inputs)
-		if _, known := mesh.ResolveHost(ctx, s.inputs, host, s.namespace()); known != surroundings.Found {
+		if _, known := topology.ServiceNamed(ctx, s.inputs, host, s.namespace()); known != surroundings.Found {
 			return nil
 		}
 	}

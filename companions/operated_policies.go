@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -253,7 +254,7 @@ func (c *operatedGenerator) withoutMTLS(ctx context.Context, from *links.End, ta
 		if from.Object.Namespace == "" {
 			return fmt.Sprintf("the namespace of %s is unknown", from.Object)
 		}
-		service, _ := mesh.ResolveHost(ctx, whole, to.Host, from.Object.Namespace)
+		service, _ := topology.Resolve(ctx, whole, topology.Origin{Namespace: from.Object.Namespace, Pod: from.Pod}, to.Host).Service()
 		server := operatornet.End(ctx, c.model, to.Group, c.inputs)
 		if from.Proxy.Mode() == mesh.AmbientMode {
 			if hbone := mesh.HBONEOf(ctx, mesh.FindSidecar(server.Pod), server.Object.Namespace, whole); server.Proxy.Mode() != mesh.AmbientMode && hbone.Accepted != mesh.Yes {

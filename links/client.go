@@ -243,8 +243,7 @@ func (c *Client) addTargets(ctx context.Context, to Address, state surroundings.
 }
 
 func (c *Client) addHost(ctx context.Context, name string, state surroundings.Surroundings) {
-	resolution := topology.Resolve(ctx, state, c.origin(), name)
-	for _, host := range slices.Concat(c.origin().Meanings(name), resolution.Services, resolution.Missing) {
+	for _, host := range append(c.origin().Meanings(name), topology.Resolve(ctx, state, c.origin(), name).Candidates()...) {
 		c.hosts[host.Namespace+"/"+host.Name] = true
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -170,8 +171,8 @@ func ReadKafkaTool(words []script.Word) Destination {
 // full labels are unknown, so it returns false if any PeerAuthentication in their namespace has a
 // selector.
 func DemandsMTLS(ctx context.Context, state surroundings.Surroundings, address, namespace string) bool {
-	host, known := mesh.ResolveHost(ctx, state, address, namespace)
-	if known != surroundings.Found || mesh.OfNamespace(ctx, host.Namespace, state) != mesh.Yes {
+	host, found := topology.Resolve(ctx, state, topology.Origin{Namespace: namespace}, address).Service()
+	if !found || topology.ExternalName(host.Service) != "" || mesh.OfNamespace(ctx, host.Namespace, state) != mesh.Yes {
 		return false
 	}
 	policies, _ := state.Objects(ctx, surroundings.PeerAuthentication, host.Namespace)

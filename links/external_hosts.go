@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/netpol"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -36,10 +37,10 @@ func (c *Connection) isExternal(ctx context.Context, host string, port int) bool
 	}
 	labels := strings.Split(strings.TrimSuffix(host, "."), ".")
 	last := labels[len(labels)-1]
-	switch {
+	switch _, mayBeService := topology.ParseName(host, ""); {
 	case len(labels) == 1, slices.Contains(labels[1:], "svc"), host == workload.PodNameHost:
 		return false
-	case len(mesh.Meanings(host, "")) == 0:
+	case !mayBeService:
 		return true
 	case c.isDescribed(ctx, last):
 		return false

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -155,7 +156,7 @@ func isLiteralHost(host string) bool {
 // whyInternal returns why no external client can use a broker's advertised address, or "".
 func whyInternal(ctx context.Context, state surroundings.Surroundings, b *backend, listening *ListeningPort) string {
 	host, _, _ := net.SplitHostPort(b.advertised(listening))
-	_, known := mesh.ResolveHost(ctx, state, host, b.Object.Namespace)
+	_, known := topology.ServiceNamed(ctx, state, host, b.Object.Namespace)
 	switch {
 	case listening.Inside, isServiceName(host), host == workload.PodNameHost, host != "" && known == surroundings.Found:
 		return "cannot be resolved outside the cluster"

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -64,7 +65,7 @@ func (c *Connection) checkDestination(ctx context.Context) outcome {
 	if strings.Contains(host, ".svc.") {
 		return outcome{}
 	}
-	found, known := mesh.ResolveHost(ctx, c.world.state, host, path.routes.Namespace)
+	found, known := topology.ServiceNamed(ctx, c.world.state, host, path.routes.Namespace)
 	if known != surroundings.Found {
 		return unknown(path.routes.label()+" routes to "+host+", which is not a Service", path.routes.Object, path.to)
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -122,7 +123,7 @@ func (in *Ingress) enter(ctx context.Context, c *Connection, path *IngressPath, 
 // noteIntendedServer sets the server that a connection which ends at the gateway was meant for.
 func (c *Connection) noteIntendedServer(ctx context.Context) {
 	host, port := c.path.Leads(ctx, c.world.state)
-	if found, known := mesh.ResolveHost(ctx, c.world.state, host, c.path.routes.Namespace); known == surroundings.Found {
+	if found, known := topology.ServiceNamed(ctx, c.world.state, host, c.path.routes.Namespace); known == surroundings.Found {
 		if pods := c.world.index.behind(found); len(pods) > 0 {
 			c.Server = pods[0].Server
 			c.noteProtocol(workload.TargetPort(c.Server.Pod, tcpPort(found.Service, port)))
@@ -245,7 +246,7 @@ func (w *IngressPath) Leads(ctx context.Context, state surroundings.Surroundings
 	if number, set := w.to.At("port", "number").Int(); set {
 		return host, int(number)
 	}
-	found, _ := mesh.ResolveHost(ctx, state, host, w.routes.Namespace)
+	found, _ := topology.ServiceNamed(ctx, state, host, w.routes.Namespace)
 	if ports := found.Service.Root.At("spec", "ports").Items(); len(ports) == 1 {
 		number, _ := ports[0].Get("port").Int()
 		return host, int(number)

@@ -20,7 +20,7 @@ func (c *Connection) mayBeRemote(ctx context.Context, host string) string {
 	if c.broker != nil || c.From.gateway {
 		return ""
 	}
-	meanings := mesh.Meanings(host, c.From.Object.Namespace)
+	meanings := c.From.origin().Meanings(host)
 	switch {
 	case slices.ContainsFunc(meanings, func(meant mesh.Host) bool { return c.hasCopy(ctx, meant) }):
 		return host + " is a copy of a Service in another cluster; " + passBothClusters

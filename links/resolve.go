@@ -32,89 +32,54 @@ type destination struct {
 	sent    []OutboundDecision
 }
 
-// resolve adds the name hop, and returns nil if the connection ends there or leaves the cluster. It takes
-// the steps of topology.Resolve one by one, to explain the one that fails.
-func (c *Connection) resolve(ctx context.Context, host string, port int) *destination {
-	for range topology.MaxAliases {
-		host = c.From.origin().Unalias(host)
+// resolve adds the name hop, and returns nil if the connection ends there or leaves the cluster. It checks
+// each step of the resolution, to explain the one that fails.
+func (c *Connection) resolve(ctx context.Context, name string, port int) *destination {
+	r := c.lookUp(ctx, c.From.origin(), name)
+	for i, host := range r.Names[:min(len(r.Names), topology.MaxAliases)] {
 		if _, err := netip.ParseAddr(host); err == nil || host == workload.PodIPHost || workload.IsLoopback(host) {
 			return c.resolveIP(ctx, host, port)
 		}
-		found, known := c.lookUp(ctx, host)
-		switch {
-		case known != surroundings.Found && c.isExternal(ctx, host, port):
+		switch missing := i == len(r.Services); {
+		case missing && c.isExternal(ctx, host, port):
 			c.leaveCluster(ctx, host, port)
 			return nil
-		case known != surroundings.Found && c.From.Doubt != "":
+		case missing && c.From.Doubt != "":
 			c.record(c.world.checkPod(c.From))
 			return nil
-		case known != surroundings.Found:
-			c.record(c.unresolved(ctx, host, port, known))
+		case missing:
+			c.record(c.unresolved(ctx, host, port, r.Known))
 			return nil
 		}
+		found := r.Services[i]
 		resolver := c.checkResolver(ctx, host)
 		resolver.worsen(c.checkDomain(ctx, host))
 		alias := topology.ExternalName(found.Service)
 		if resolver.Answer == mesh.No || alias == "" {
 			return c.resolveService(ctx, found, port, resolver)
 		}
-		if !topology.IsServiceAlias(alias) {
+		if i == len(r.Names)-1 {
 			c.leaveCluster(ctx, strings.TrimSuffix(alias, "."), port)
 			return nil
 		}
-		if host = alias; strings.HasSuffix(alias, ".svc") {
+		if strings.HasSuffix(alias, ".svc") {
 			c.fail(fmt.Sprintf("Service %s is an alias of %s, which lacks the cluster domain", found.Name, alias), "set externalName to "+alias+".cluster.local",
 				Hop{Code: verdict.LinkNoService, Message: alias, In: found.Service, Node: found.Service.Root.At("spec", "externalName")})
 			return nil
 		}
 	}
-	c.record(unknown(host+" is part of a chain of ExternalName Services", surroundings.Object{}, nil))
+	c.record(unknown(r.LastName()+" is part of a chain of ExternalName Services", surroundings.Object{}, nil))
 	return nil
 }
 
-// lookUp resolves a host with the client's own search domains after those of the cluster.
-func (c *Connection) lookUp(ctx context.Context, host string) (mesh.Host, surroundings.Knowledge) {
-	var first surroundings.Knowledge
-	for i, name := range c.From.origin().SearchNames(host) {
-		found, known := c.lookUpName(ctx, name, c.From.Object.Namespace)
-		if known == surroundings.Found {
-			return found, known
-		} else if i == 0 {
-			first = known
-		}
-	}
-	return mesh.Host{}, first
-}
-
-// lookUpName is like mesh.ResolveHost, but knows which pods have DNS records. That includes pods
-// under a Service with a cluster IP, which CoreDNS resolves if that Service is their subdomain.
-// If the name can only mean a pod that has no record, it is returned for the explanation.
-func (c *Connection) lookUpName(ctx context.Context, host, namespace string) (mesh.Host, surroundings.Knowledge) {
-	var recordless mesh.Host
-	result, meanings := surroundings.Absent, mesh.Meanings(host, namespace)
-	for _, candidate := range meanings {
-		service, known := c.world.state.Object(ctx, surroundings.Service, candidate.Namespace, candidate.Name)
-		candidate.Service = service
-		switch {
-		case known == surroundings.Unknown:
-			result = known
-		case known == surroundings.Absent:
-		case candidate.Pod == "", len(reached(candidate, 0, c.world.index.behind(candidate))) > 0:
-			return candidate, known
-		case len(meanings) == 1, candidate.HasOrdinal():
-			recordless = candidate
-		}
-	}
-	if recordless.Pod != "" {
-		return recordless, surroundings.Found
-	}
-	return mesh.Host{}, result
+func (c *Connection) lookUp(ctx context.Context, from topology.Origin, host string) topology.Resolution {
+	return topology.ResolveAmong(ctx, c.world.state, from, host, func(pod mesh.Host) bool { return len(reached(pod, 0, c.world.index.behind(pod))) > 0 })
 }
 
 // unresolved explains a host for which no Service was found.
 func (c *Connection) unresolved(ctx context.Context, host string, port int, known surroundings.Knowledge) outcome {
 	namespace := c.From.Object.Namespace
-	for _, candidate := range mesh.Meanings(host, namespace) {
+	for _, candidate := range c.From.origin().Meanings(host) {
 		named := func(version surroundings.Object) bool {
 			return version.Root.At("metadata", "name").Text() == candidate.Name
 		}
@@ -157,11 +122,10 @@ func (c *Connection) unresolved(ctx context.Context, host string, port int, know
 // rather than defined elsewhere. That takes the Namespace, and also Kafka's own Services in it or a
 // Service of that name in Kafka's namespace. An address of unknown purpose must have Kafka's port.
 func (c *Connection) isMisnamed(ctx context.Context, host string, port int) bool {
-	meanings := mesh.Meanings(host, c.From.Object.Namespace)
-	if len(meanings) == 0 || c.isReplication(host, port) {
+	meant, ok := topology.ParseName(host, c.From.Object.Namespace)
+	if !ok || c.isReplication(host, port) {
 		return false
 	}
-	meant := meanings[len(meanings)-1]
 	if meant.Namespace == "" || !c.isDescribed(ctx, meant.Namespace) || !c.world.state.isComplete(ctx, surroundings.Service, meant.Namespace) ||
 		!slices.ContainsFunc(c.world.bootstrapServices(ctx), func(o offer) bool {
 			return (o.protocol == c.Usage.Protocol || c.Usage.Protocol == OtherProtocol && o.port == port) && (o.Namespace == meant.Namespace || o.Name == meant.Name)
@@ -188,8 +152,7 @@ func (c *Connection) isDescribed(ctx context.Context, namespace string) bool {
 func (c *Connection) siblingResolves(ctx context.Context) bool {
 	return slices.ContainsFunc(c.broker.Replicas, func(sibling Replica) bool {
 		host, _, _ := strings.Cut(sibling.Advertised[c.broker.named(c.bootstrap.listenerName()).Number], ":")
-		_, known := mesh.ResolveHost(ctx, c.world.state, host, c.From.Object.Namespace)
-		return known == surroundings.Found
+		return len(topology.Resolve(ctx, c.world.state, c.From.origin(), host).Services) > 0
 	})
 }
 
@@ -201,8 +164,8 @@ func (c *Connection) nearest(ctx context.Context, host string, port int) (addres
 	}
 	offers := c.world.bootstrapServices(ctx)
 	for _, offer := range offers {
-		found, known := c.lookUpName(ctx, host, offer.Namespace)
-		if known == surroundings.Found && found.Namespace == offer.Namespace && offer.Namespace != "" && len(c.world.index.behind(found)) > 0 {
+		found := c.lookUp(ctx, topology.Origin{Namespace: offer.Namespace}, host).Services
+		if len(found) > 0 && found[0].Namespace == offer.Namespace && offer.Namespace != "" && len(c.world.index.behind(found[0])) > 0 {
 			return host + "." + offer.Namespace + ":" + strconv.Itoa(port), true
 		}
 	}

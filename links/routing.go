@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -136,7 +137,7 @@ func (c *Connection) redirect(ctx context.Context, to *destination, routes Route
 	failure := func(because, fix string) routing {
 		return routing{outcome: outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkNoRoute, Message: label, In: routes.Object, Node: target}, because: label + " " + because, fix: fix}}
 	}
-	found, known := mesh.ResolveHost(ctx, c.world.state, host, routes.Namespace)
+	found, known := topology.ServiceNamed(ctx, c.world.state, host, routes.Namespace)
 	if routes.Namespace == "" && to.Service.NamedIn("", target.Get("host").Text()) {
 		found, known = to.Service, surroundings.Found
 	}

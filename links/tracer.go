@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
 	"github.com/sluice-dev/sluice/internal/network/netpol"
 	"github.com/sluice-dev/sluice/mesh"
@@ -122,7 +123,7 @@ func (t *Tracer) Serves(service mesh.Host) bool {
 
 // IsAmbiguous reports whether a host may name a Service that has conflicting definitions.
 func (t *Tracer) IsAmbiguous(ctx context.Context, host, namespace string) bool {
-	return slices.ContainsFunc(mesh.Meanings(host, namespace), func(meant mesh.Host) bool {
+	return slices.ContainsFunc(topology.Origin{Namespace: namespace}.Meanings(host), func(meant mesh.Host) bool {
 		return slices.ContainsFunc(t.state.gapsIn(ctx, surroundings.Service, meant.Namespace), func(gap surroundings.Gap) bool { return gap.Name == meant.Name })
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -45,21 +46,25 @@ func (o *ordering) reachable(ctx context.Context, d dependency) target.Group {
 // reach returns the address at which to probe a target: its own, or that of another Service with
 // the same pods.
 func (o *ordering) reach(ctx context.Context, near script.Place, to target.Target) (target.Target, *blocker) {
-	if isOwnAddress(to.Host) {
-		return to, &blocker{verdict.OrderOwnTarget, near, fmt.Sprintf("no wait added: %s is the pod itself", to)}
-	}
-	state, namespace := o.review.Surroundings, o.review.Namespace
-	host, known := mesh.ResolveHost(ctx, state, to.Host, namespace)
+	r := o.review.resolve(ctx, to.Host)
+	host, _ := r.Service()
 	switch {
-	case known == surroundings.Found && o.isOwn(host):
+	case isOwnAddress(to.Host), isOwnAddress(r.LastName()):
+		return to, &blocker{verdict.OrderOwnTarget, near, fmt.Sprintf("no wait added: %s is the pod itself", to)}
+	case r.Known == surroundings.Found && o.isOwn(host):
 		return to, &blocker{verdict.OrderOwnTarget, near, fmt.Sprintf("no wait added: %s may resolve to the pod itself", to)}
-	case known == surroundings.Found:
+	case r.Known == surroundings.Found:
 		return o.safeAddress(ctx, near, to, host)
-	case known == surroundings.Absent && !mesh.InCluster(to.Host):
+	case r.Known == surroundings.Absent && !mesh.InCluster(r.LastName()):
 		return to, nil // outside the cluster, so auto mTLS does not apply
 	default:
 		return to, &blocker{verdict.OrderNoService, near, fmt.Sprintf("no wait added: no Service found for %s", to)}
 	}
+}
+
+// resolve returns where a name leads for the pod under review.
+func (r *Review) resolve(ctx context.Context, host string) topology.Resolution {
+	return topology.Resolve(ctx, r.Surroundings, topology.Origin{Namespace: r.Namespace, Pod: r.Workload.Pod}, host)
 }
 
 // safeAddress returns an address for a Service's pods that avoids Istio's headless Service pitfall.

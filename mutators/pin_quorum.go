@@ -38,10 +38,10 @@ func serverList(value string) target.Group {
 func (p *pin) checkQuorum(ctx context.Context, r *Review, servers target.Group) {
 	seen := len(servers) > 0
 	for _, server := range servers {
-		host, known := mesh.ResolveHost(ctx, r.Surroundings, server.Host, r.Namespace)
-		switch {
-		case known != surroundings.Found:
-			seen = p.checkPravega(ctx, r, server.Host) && seen
+		resolution := r.resolve(ctx, server.Host)
+		switch host, _ := resolution.Service(); {
+		case resolution.Known != surroundings.Found:
+			seen = p.checkPravega(ctx, r, resolution.Missing) && seen
 		case !surroundings.Headless(host.Service): // a sidecar tunnels to a cluster IP
 		default:
 			seen = p.checkBehind(ctx, r, host) && seen
@@ -76,8 +76,8 @@ func (p *pin) checkBehind(ctx context.Context, r *Review, host mesh.Host) (seen 
 }
 
 // checkPravega is checkBehind for the Services that Pravega's operator creates.
-func (p *pin) checkPravega(ctx context.Context, r *Review, address string) (seen bool) {
-	for _, host := range mesh.Meanings(address, r.Namespace) {
+func (p *pin) checkPravega(ctx context.Context, r *Review, missing []mesh.Host) (seen bool) {
+	for _, host := range missing {
 		name, headless := strings.CutSuffix(host.Name, "-headless")
 		if !headless {
 			name = strings.TrimSuffix(name, "-client")

@@ -168,7 +168,7 @@ func (w *Workload) kindOfHost(p *Process, host string) hostKind {
 		return unknownHost
 	}
 	qualified := mesh.InCluster(host) && strings.Count(host, ".") > 1
-	for _, meant := range mesh.Meanings(host, w.Object.Namespace) {
+	for _, meant := range mesh.Meanings(host, w.Object.Namespace) { //nolint:forbidigo // topology imports workload, and this reads only the form of a template
 		switch local := qualified || meant.Namespace == w.Object.Namespace; {
 		case !local:
 		case meant.Pod != "" && (qualified || meant.Name == w.Root.At("spec", "serviceName").Text()):

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -66,7 +67,10 @@ func dials(ctx context.Context, w *workload.Workload, in facts.Home, state surro
 	add := func(container *document.Node, program string, to links.Destination) {
 		all = append(all, &dial{
 			Home: in, Workload: w, container: container, program: program, to: to, membership: membership,
-			requiresMTLS: func() bool { return links.DemandsMTLS(ctx, state, to.Host, w.Object.Namespace) },
+			requiresMTLS: func() bool {
+				service, found := topology.Resolve(ctx, state, topology.Origin{Namespace: w.Object.Namespace, Pod: w.Pod}, to.Host).Service()
+				return found && links.DemandsMTLS(ctx, state, service.Name, service.Namespace)
+			},
 		})
 	}
 	for _, command := range workload.Commands(w.Root, links.DialNames...) {
@@ -100,8 +104,7 @@ func runsNetcat(container *document.Node) bool {
 // part, so that other Services in a namespace named kafka do not match.
 func isKafkaDestination(to links.Destination) bool {
 	host := strings.ToLower(to.Host)
-	if meanings := mesh.Meanings(host, ""); meanings != nil {
-		meant := meanings[len(meanings)-1]
+	if meant, ok := topology.ParseName(host, ""); ok {
 		host = meant.Pod + "." + meant.Name
 	}
 	return strings.Contains(host, "kafka") || strings.Contains(host, "zookeeper") || to.Port == 9092 || to.Port == 2181

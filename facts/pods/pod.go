@@ -153,10 +153,8 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 	p.policies = policiesOf(ctx, w, state)
 	p.resolve = func(host string) (mesh.Host, surroundings.Knowledge) {
 		resolution := topology.Resolve(ctx, state, topology.Origin{Namespace: w.Object.Namespace, Pod: w.Pod}, host)
-		if len(resolution.Services) > 0 && len(resolution.Missing) == 0 {
-			return resolution.Services[len(resolution.Services)-1], surroundings.Found
-		}
-		return mesh.ResolveHost(ctx, state, host, w.Object.Namespace) // tells an absent Service from an unknown one
+		service, _ := resolution.Service()
+		return service, resolution.Known
 	}
 	p.recognize = func(root *document.Node) *workload.Workload {
 		return workload.Recognise(ctx, root, w.Object.Namespace, state)

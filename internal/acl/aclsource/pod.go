@@ -214,17 +214,18 @@ func (p *podReader) aim(ctx context.Context, call *script.Call) (namespace strin
 		return "", nil
 	}
 	var target Target
-	meanings := mesh.Meanings(host, own)
-	for _, meaning := range meanings {
+	r := topology.Resolve(ctx, p.state, topology.Origin{Namespace: own, Pod: p.w.Pod}, host)
+	for _, meaning := range r.Candidates() {
 		if name := operator.ParentAt(meaning.Name).Name; name != "" {
 			target = Target{Namespace: meaning.Namespace, Strimzi: name}
 		}
 	}
-	if service, found := topology.Resolve(ctx, p.state, topology.Origin{Namespace: own, Pod: p.w.Pod}, host).Service(); found {
+	if service, found := r.Service(); found {
 		target.Namespace = service.Namespace
 		p.Services = append(p.Services, Service{Namespace: service.Namespace, Name: service.Name})
-	} else if len(meanings) == 1 && (meanings[0].Pod == "" || strings.Contains(host, ".svc")) { // kafka.example.com is not in the namespace com
-		target.Namespace = meanings[0].Namespace
+	}
+	if len(r.Missing) == 1 && mesh.InCluster(r.LastName()) { // kafka.example.com is not in the namespace com
+		target.Namespace = r.Missing[0].Namespace
 	}
 	if p.Target.Conflicts(target) {
 		return target.Namespace, errors.New("this pod changes the ACLs of several Kafka clusters")

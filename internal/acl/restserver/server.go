@@ -195,8 +195,9 @@ func (s *Server) servicePorts(ctx context.Context) (all []servicePort) {
 
 // IsAt reports whether an address routes to the API for a client.
 func (s *Server) IsAt(ctx context.Context, from topology.Origin, to links.Address) bool {
+	services := topology.Resolve(ctx, s.state, from, to.Host).Candidates()
 	return slices.ContainsFunc(s.servicePorts(ctx), func(port servicePort) bool {
-		return port.number() == to.Port && slices.ContainsFunc(from.Meanings(to.Host), func(host mesh.Host) bool {
+		return port.number() == to.Port && slices.ContainsFunc(services, func(host mesh.Host) bool {
 			return host.Namespace == s.Object.Namespace && host.Name == port.name()
 		})
 	})

@@ -15,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -121,7 +122,7 @@ func (c *checker) checkDifference(entry *rbacstatus.Entry, shadow bool) {
 func isExternal(cluster rolesconfig.Cluster, from string) bool {
 	addresses, _ := clientconfig.Parse(cluster.Bootstrap, clientconfig.KafkaPort)
 	return cluster.Bootstrap != "" && !slices.ContainsFunc(addresses, func(to clientconfig.Address) bool {
-		return slices.ContainsFunc(mesh.Meanings(to.Host, from), func(host mesh.Host) bool { return host.Namespace == cluster.Namespace })
+		return slices.ContainsFunc(topology.Origin{Namespace: from}.Meanings(to.Host), func(host mesh.Host) bool { return host.Namespace == cluster.Namespace })
 	})
 }
 
