@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/internal/network/operatornet"
 	"github.com/sluice-dev/sluice/internal/ops/restart"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
@@ -72,7 +73,7 @@ func (b *blockedSearch) checkModeChanges(ctx context.Context) (warnings map[verd
 func (b *blockedSearch) restarted(ctx context.Context) (*graph.Network, error) {
 	// One pod of each group stands apart, so that a workload can be in two modes at once.
 	first := map[string]verdict.Object{}
-	inputs, err := b.cluster.readNetwork(ctx, b.settings, func(pod *document.Node) string {
+	loaded, err := b.cluster.load(ctx, b.settings, func(pod *document.Node) string {
 		name, variant := workload.Identify(pod), meshVariant(pod)
 		if b.changes[name] == nil {
 			return variant
@@ -84,18 +85,19 @@ func (b *blockedSearch) restarted(ctx context.Context) (*graph.Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	before, err := inputs.build(ctx)
+	before, err := loaded.Network(ctx)
 	if err != nil {
 		return nil, err
 	}
-	inputs.requests = slices.Clone(inputs.requests)
-	for i, request := range inputs.requests {
+	source := loaded.Source
+	source.Objects = slices.Clone(source.Objects)
+	for i, request := range source.Objects {
 		if change := b.changes[workload.Identify(request.Root)]; change != nil {
-			next := migration.Replace(ctx, request.Root, change.template, change.to, inputs.state)
-			inputs.requests[i].Root, inputs.requests[i].Replicas = next, workload.Replicas(next)
+			next := migration.Replace(ctx, request.Root, change.template, change.to, source.Pipeline.State())
+			source.Objects[i].Root, source.Objects[i].Replicas = next, workload.Replicas(next)
 		}
 	}
-	after, err := inputs.build(ctx)
+	after, err := system.Load(source).Network(ctx)
 	if err == nil {
 		after.MovesFrom(before, "")
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
@@ -228,7 +227,6 @@ func (c *checkOptions) evaluate(ctx context.Context, review *app.Review, inputs 
 	for _, in := range inputs {
 		uneditable[in.Name] = cmp.Or(uneditable[in.Name], in.Uneditable())
 	}
-	review.Request.Roles = aclinput.RESTRolesToCheck(ctx, c.App, review, inputs)
 	return review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		shared.deduplicate(result.Report)
 		c.restrictFixes(result, uneditable)

@@ -5,11 +5,11 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
@@ -188,15 +188,13 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	}
 	outcome := app.Tally{App: a}
 	outcome.Count(problems)
-	clients, err := review.Clients(ctx, inputs)
-	if err != nil {
-		return err
-	}
+	loaded := review.Load(ctx, inputs, graph.Whole)
+	clients := graph.Clients(ctx, review.Pipeline, slices.Values(slices.Concat(loaded.Context, loaded.Objects)))
 	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files, remote: remote}
 	all.files.Described, all.files.Clients = review.Described, clients
 	unchanged := newImpact(a, inputs, graph.Whole)
 	all.gap = unread.First(review.Unread(), (*unread.Scope).MayHideClients)
-	all.files.Roles = aclinput.RESTRoles(ctx, a, review, inputs, cluster)
+	all.files.Roles = loaded.RESTRoles(ctx, cluster)
 	for _, in := range inputs {
 		failed, err := all.input(ctx, review, in)
 		if err != nil {

@@ -8,10 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
-	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube"
 )
@@ -36,9 +34,11 @@ func readDelegations(ctx context.Context, a *app.App, in kube.Cluster, kafkaName
 
 func readRoles(ctx context.Context, a *app.App, in kube.Cluster) (*kafkaroles.Objects, error) {
 	if len(a.ContextFiles) > 0 {
-		inv := &inventory.Inventory{}
-		problems, err := aclinput.Read(ctx, inv, a, nil)
-		return &inv.Roles.Objects, errors.Join(append(problems, err)...)
+		inv, err := a.Inventory(ctx, nil)
+		if err != nil {
+			return nil, err
+		}
+		return &inv.Roles.Objects, errors.Join(inv.Unread...)
 	}
 	config, err := in.Config()
 	if err != nil {

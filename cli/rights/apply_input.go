@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // wanted returns the ACLs of the files, or an error if anything about them is a guess.

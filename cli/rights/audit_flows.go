@@ -9,13 +9,14 @@ import (
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/flow"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/ops/live"
+	"github.com/sluice-dev/sluice/internal/system"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -27,8 +28,7 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 	if err != nil || len(clusters) == 0 {
 		return nil, err
 	}
-	inv := &inventory.Inventory{}
-	_, unread := loadCluster(ctx, inv, a, connection)
+	inv, unread := loadCluster(ctx, a, connection, system.Wanted{})
 	sources := make([]flow.Source, len(clusters))
 	for i, one := range clusters {
 		r := &aclOptions{App: a, brokers: brokerFlags{live: true, chosen: one}}

@@ -11,10 +11,10 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/cluster"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/ops/live"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // brokerFlags holds the flags that say how to reach a Kafka cluster.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // changeJSON is one item of the JSON output of who-can --all and acl diff: a group of principals

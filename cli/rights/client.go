@@ -11,9 +11,9 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -141,7 +141,7 @@ func (q *canIOptions) checkAccount(all *inventory.Set) error {
 		return strings.HasSuffix(b.Principal, "/ns/"+account.Namespace+"/sa/"+account.Name) || b.Principal == satoken.Principal(account.Namespace, account.Name)
 	}):
 	case inv.Limited != nil && account.Namespace != inv.Limited.Namespace:
-	case !inv.HasNamespace(account.Namespace) && inv.Services != nil:
+	case !inv.HasNamespace(account.Namespace) && inv.State != nil:
 		q.Warn(fmt.Errorf("namespace %s is not in the input; --as %s is read as its service account %s", account.Namespace, q.as, account.Name))
 	default:
 		if client, err := find(inv, objectref.Ref{Namespace: account.Namespace, Name: account.Name}); err == nil {

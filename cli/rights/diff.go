@@ -13,9 +13,9 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -200,7 +200,7 @@ func (r *aclOptions) incomparable(before, after *inventory.Set) (reasons []error
 	if before.Cluster != after.Cluster && before.Cluster != "" && after.Cluster != "" {
 		reasons = append(reasons, fmt.Errorf("the ACLs are for different Kafka clusters, %s and %s%s", before.Cluster, after.Cluster, skip))
 	}
-	if changed := difference(before.Inventory.Settings, after.Inventory.Settings); len(changed) > 0 {
+	if changed := difference(before.Settings(), after.Settings()); len(changed) > 0 {
 		reasons = append(reasons, fmt.Errorf("only one side has %.120q, and no broker is seen to use it%s", changed[0], skip))
 	}
 	return reasons

@@ -12,8 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/counters"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // diffOptions holds the flags of acl diff.

@@ -14,11 +14,12 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 )
 
@@ -208,11 +209,8 @@ func (g *grantOptions) loadAny(ctx context.Context) (*inventory.Set, error) {
 		}
 		return all, nil
 	}
-	state, err := loadCluster(ctx, all.Inventory, g.App, &g.connection, g.workloadsOrAccount()...)
-	if err == nil {
-		err = state.addTemplates(ctx, g.workloads())
-	}
-	if err == nil {
+	var err error
+	if all.Inventory, err = loadCluster(ctx, g.App, &g.connection, system.Wanted{Running: g.workloadsOrAccount(), Templates: g.workloads()}); err == nil {
 		preferred := g.connection.Cluster.Namespace()
 		g.pin(all.Inventory, preferred)
 		if client, err := find(all.Inventory, g.client); err == nil && g.client.IsWorkload() && g.client.Namespace == "" {

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kafka/aclhost"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // holdersOfRequest returns the items of who-can. A principal is allowed if can-i would say yes.

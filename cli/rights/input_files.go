@@ -10,9 +10,9 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // readFiles adds the ACLs of the listings among the named files to all, and returns the manifests.

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // checkList rejects what would narrow the question of can-i --list.

@@ -8,10 +8,11 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/ops/live"
+	"github.com/sluice-dev/sluice/internal/system"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 )
 
@@ -35,9 +36,10 @@ func (q *canIOptions) loadFor(ctx context.Context) (*inventory.Set, error) {
 	if q.as == "" && len(wanted) == 0 || len(q.ContextFiles) > 0 || len(q.acls) == 0 && !q.brokers.given() {
 		return q.load(ctx, wanted...)
 	}
-	running := &inventory.Inventory{}
+	var running *inventory.Inventory
 	if q.brokers.live {
-		if err := q.loadRunning(ctx, running); err != nil {
+		var err error
+		if running, err = q.loadRunning(ctx); err != nil {
 			return nil, fmt.Errorf("--as: %w; to name the client directly, use --principal", err)
 		}
 		q.brokers.preferred = func(cluster *live.Cluster) bool { return q.isClientOf(running, cluster) }
@@ -65,7 +67,7 @@ func (q *canIOptions) loadFor(ctx context.Context) (*inventory.Set, error) {
 		return all, err
 	}
 	q.Warn(fmt.Errorf("reading the client and its brokers from the cluster at %s; to work offline, pass their manifests with --context-file", config.Host))
-	if err := q.loadRunning(ctx, running); err != nil {
+	if running, err = q.loadRunning(ctx); err != nil {
 		return nil, err
 	}
 	running.Listeners = slices.DeleteFunc(running.Listeners, func(listener pods.ClientListener) bool {
@@ -79,13 +81,12 @@ func (q *canIOptions) loadFor(ctx context.Context) (*inventory.Set, error) {
 }
 
 // loadRunning reads the client and its brokers from the Kubernetes cluster.
-func (q *canIOptions) loadRunning(ctx context.Context, running *inventory.Inventory) error {
-	if _, err := loadCluster(ctx, running, q.App, &q.connection, q.workloads()...); err != nil {
-		return err
+func (q *canIOptions) loadRunning(ctx context.Context) (*inventory.Inventory, error) {
+	running, err := loadCluster(ctx, q.App, &q.connection, system.Wanted{Running: q.workloads()})
+	if err == nil {
+		q.pin(running, q.connection.Cluster.Namespace())
 	}
-	running.PlaceUsers()
-	q.pin(running, q.connection.Cluster.Namespace())
-	return nil
+	return running, err
 }
 
 // showsClient reports whether the files have the objects that determine the principal.
@@ -98,15 +99,11 @@ func (q *canIOptions) showsClient(all *inventory.Set) bool {
 		return len(inv.Listeners) > 0
 	}
 	return !slices.ContainsFunc(wanted, func(one objectref.Ref) bool {
-		if isOperatorClient(one) {
+		if inventory.IsOperatorClient(one) {
 			return len(inv.OperatorClients) == 0
 		}
-		return !hasClient(inv, one) || q.principal == "" && len(inv.Listeners) == 0
+		return !inv.HasClient(one) || q.principal == "" && len(inv.Listeners) == 0
 	})
-}
-
-func hasClient(inv *inventory.Inventory, wanted objectref.Ref) bool {
-	return slices.ContainsFunc(slices.Concat(inv.Clients, inv.Others), func(client *links.Client) bool { return wanted.Matches(client.Object) })
 }
 
 // addRunning adds the clients, listeners and KafkaUsers of the Kubernetes cluster where the files
@@ -114,12 +111,12 @@ func hasClient(inv *inventory.Inventory, wanted objectref.Ref) bool {
 func (q *canIOptions) addRunning(all *inventory.Set, running *inventory.Inventory) error {
 	inv := all.Inventory
 	inv.Clients = append(inv.Clients, slices.DeleteFunc(slices.Clone(running.Clients), func(client *links.Client) bool {
-		return hasClient(inv, objectref.Ref{Kind: objectref.To(client.Object).Kind, Namespace: q.Namespace, Name: client.Object.Name})
+		return inv.HasClient(objectref.Ref{Kind: objectref.To(client.Object).Kind, Namespace: q.Namespace, Name: client.Object.Name})
 	})...)
 	if len(inv.Listeners) == 0 {
 		inv.Listeners = running.Listeners
 		inv.Resolve = running.Resolve
-		inv.Rejection = running.Rejection
+		inv.Connect = running.Connect
 	}
 	inv.AddRunning(running)
 	if len(inv.OperatorClients) == 0 {
@@ -133,7 +130,7 @@ func (q *canIOptions) addRunning(all *inventory.Set, running *inventory.Inventor
 		}
 	}
 	for _, one := range q.workloads() {
-		if !isOperatorClient(one) && !hasClient(inv, one) {
+		if !inventory.IsOperatorClient(one) && !inv.HasClient(one) {
 			return noPodsError(inv, one)
 		}
 	}

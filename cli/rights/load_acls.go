@@ -10,11 +10,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/cluster"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
-	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/fileargs"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -114,7 +113,7 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 	if err := r.findBrokers(ctx); err != nil {
 		return nil, err
 	}
-	all := &inventory.Set{Inventory: &inventory.Inventory{Asked: r.asked}}
+	all := &inventory.Set{Inventory: &inventory.Inventory{}}
 	if err := r.readManifests(ctx, names, all); err != nil {
 		return nil, err
 	}
@@ -154,16 +153,16 @@ func (r *aclOptions) readManifests(ctx context.Context, names []string, all *inv
 	}
 	manifests, problems := r.readFiles(ctx, names, all)
 	if len(manifests)+len(r.ContextFiles) > 0 {
-		unread, err := aclinput.Read(ctx, all.Inventory, r.App, manifests)
+		inv, err := r.Inventory(ctx, manifests)
 		if err != nil {
 			return errors.Join(append(problems, err)...)
 		}
-		problems = append(problems, unread...)
+		all.Inventory, problems = inv, append(problems, inv.Unread...)
 	} else if r.SettingsFile != "" {
 		settings, err := r.Settings()
 		all.Inventory.Roles.KafkaNamespaces, problems = settings.Roles.Namespaces, append(problems, err)
 	}
-	if err := r.deployment.Ambiguity(all.Inventory.DecidingFiles()); err != nil {
+	if err := r.deployment.Ambiguity(all.Inventory.DecidingFiles(r.asked)); err != nil {
 		return errors.Join(append(problems, err)...)
 	}
 	if problems = r.weighUnread(all, problems); slices.Contains(problems, errUnread) {

@@ -5,19 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
-	"github.com/sluice-dev/sluice/operators"
-	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/verdict"
 )
-
-// operatorClientKinds maps the lowercase names of those resources to their kinds.
-var operatorClientKinds = map[string]surroundings.Kind{
-	"kafkaconnect": operators.StrimziConnect, "kafkamirrormaker2": operators.StrimziMirrorMaker,
-}
-
-func isOperatorClient(r objectref.Ref) bool { return operatorClientKinds[r.Kind].Name != "" }
 
 // findOperatorClient returns the resource that a reference selects. It fails unless there is exactly one.
 func findOperatorClient(inv *inventory.Inventory, wanted objectref.Ref) (inventory.OperatorClient, error) {

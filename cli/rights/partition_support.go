@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/meshid/features"
 	"github.com/sluice-dev/sluice/internal/ops/live"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // runningSupport returns the support that the pods of a Kafka cluster show.

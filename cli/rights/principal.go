@@ -11,13 +11,13 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
@@ -89,13 +89,12 @@ type principalJSON struct {
 }
 
 func (p *principalOptions) run(ctx context.Context, arguments []string) error {
-	inv := &inventory.Inventory{}
-	selected, problems, err := p.load(ctx, inv, arguments)
+	inv, selected, err := p.load(ctx, arguments)
 	if err != nil {
 		return err
 	}
 	outcome := app.Tally{App: p.App}
-	outcome.Count(problems)
+	outcome.Count(inv.Unread)
 	var all []principalJSON
 	shown := map[verdict.Object]bool{}
 	for _, one := range selected {
@@ -236,7 +235,7 @@ func identityAt(inv *inventory.Inventory, client *links.Client, listener *pods.C
 	case identity.Principal != "":
 		identity.Principal = inv.Naming(listener)(account.Namespace, account.Name)
 	}
-	if !identity.Refused && inv.Rejection != nil && to.Written.Host != "" {
+	if !identity.Refused {
 		if because, fix := inv.Rejection(client, to); because != "" {
 			return graph.ClientIdentity{Refused: true, Because: because, Fix: fix}
 		}

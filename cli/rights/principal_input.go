@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
-	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/system"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -51,19 +51,22 @@ func (p *principalOptions) split(arguments []string) (files []string, wanted []o
 }
 
 // load reads the files or the cluster, and returns the clients that the arguments select.
-func (p *principalOptions) load(ctx context.Context, inv *inventory.Inventory, arguments []string) (selected []subject, problems []error, err error) {
+func (p *principalOptions) load(ctx context.Context, arguments []string) (inv *inventory.Inventory, selected []subject, err error) {
 	files, wanted := p.split(arguments)
 	preferred := ""
 	if len(files) > 0 || len(wanted) > 0 && len(p.ContextFiles) > 0 {
 		var deployment *app.Deployment
 		if deployment, err = p.Deployment(ctx, files); err == nil {
-			problems, err = aclinput.Read(ctx, inv, p.App, deployment.Inputs)
+			inv, err = p.Inventory(ctx, deployment.Inputs)
 		}
 	} else {
-		preferred, err = p.connection.Cluster.Namespace(), p.loadRunning(ctx, inv, wanted)
+		preferred = p.connection.Cluster.Namespace()
+		inv, err = p.loadRunning(ctx, wanted)
 	}
-	if err != nil || len(wanted) == 0 {
-		return subjectsOf(inv.Clients), problems, err
+	if err != nil {
+		return nil, nil, err
+	} else if len(wanted) == 0 {
+		return inv, subjectsOf(inv.Clients), nil
 	}
 	all := subjectsOf(slices.Concat(inv.Clients, inv.Others))
 	for _, account := range inv.Accounts() {
@@ -75,15 +78,15 @@ func (p *principalOptions) load(ctx context.Context, inv *inventory.Inventory, a
 			found, err = p.unseen(inv, one, preferred)
 		}
 		if err != nil {
-			return nil, nil, errors.Join(append(problems, err)...)
+			return nil, nil, errors.Join(append(inv.Unread, err)...)
 		}
 		selected = append(selected, found...)
 	}
-	return selected, problems, nil
+	return inv, selected, nil
 }
 
 // loadRunning reads the workloads in the cluster that the arguments may mean, or all.
-func (p *principalOptions) loadRunning(ctx context.Context, inv *inventory.Inventory, wanted []objectref.Ref) error {
+func (p *principalOptions) loadRunning(ctx context.Context, wanted []objectref.Ref) (*inventory.Inventory, error) {
 	candidates := slices.Clone(wanted)
 	for _, one := range wanted {
 		candidates = append(candidates, objectref.Ref{Name: one.Name}, objectref.Account("", one.Name))
@@ -92,10 +95,11 @@ func (p *principalOptions) loadRunning(ctx context.Context, inv *inventory.Inven
 		candidates = []objectref.Ref{{Namespace: p.Namespace}}
 	}
 	ctx = withFallback(ctx, &p.connection, candidates[0].Namespace, p.Namespace)
-	if _, err := loadCluster(ctx, inv, p.App, &p.connection, candidates...); err != nil {
-		return fmt.Errorf("%w; to read manifests instead, pass them with -f", err)
+	inv, err := loadCluster(ctx, p.App, &p.connection, system.Wanted{Running: candidates})
+	if err != nil {
+		return nil, fmt.Errorf("%w; to read manifests instead, pass them with -f", err)
 	}
-	return nil
+	return inv, nil
 }
 
 // unseen handles an argument that matches nothing. A service account has a principal even so.

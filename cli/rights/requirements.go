@@ -12,11 +12,11 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/internal/acl/components"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -142,7 +142,7 @@ func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, e
 	switch {
 	case q.runs.Name == "":
 		return explicit, nil
-	case isOperatorClient(q.runs):
+	case inventory.IsOperatorClient(q.runs):
 		found, err := findOperatorClient(inv, q.runs)
 		if err != nil {
 			return access.Request{}, err
@@ -157,7 +157,7 @@ func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, e
 	var own map[string]clientconfig.Property
 	// The catalogue knows how Connect and MirrorMaker are configured.
 	if !slices.ContainsFunc(client.Processes, func(p *workload.Process) bool { return p.Role != catalogue.Client }) {
-		own = clientconfig.NewReader(inv.Services, client.In, client.Object.Namespace).ReadProperties(ctx, client.Pod, nil)
+		own = clientconfig.NewReader(inv.State, client.In, client.Object.Namespace).ReadProperties(ctx, client.Pod, nil)
 	}
 	for _, process := range client.Processes {
 		if restserver.IsApicurio(process) {

@@ -9,12 +9,12 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -29,7 +29,7 @@ func (q *canIOptions) resolvePrincipal(all *inventory.Set) (string, error) {
 	switch {
 	case q.client.Kind == objectref.KafkaUser:
 		return q.kafkaUser(all, q.client)
-	case isOperatorClient(q.client):
+	case inventory.IsOperatorClient(q.client):
 		return q.operatorClientPrincipal(all)
 	case q.client.IsWorkload():
 		principal, err = q.workload(all.Inventory, q.client)

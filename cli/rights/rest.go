@@ -9,11 +9,12 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 )
@@ -99,7 +100,7 @@ func clusterOfServers(inv *inventory.Inventory, servers []*restserver.Server, cl
 
 // loadDeclared reads the files, or else the Kubernetes cluster, whether or not they have ACLs.
 func (r *aclOptions) loadDeclared(ctx context.Context, wanted ...objectref.Ref) (*inventory.Set, error) {
-	all := &inventory.Set{Inventory: &inventory.Inventory{Asked: r.asked}}
+	all := &inventory.Set{Inventory: &inventory.Inventory{}}
 	if len(r.acls) > 0 {
 		err := r.readManifests(ctx, r.acls, all)
 		for _, doubt := range inventory.Limited(all.Doubts) {
@@ -107,7 +108,8 @@ func (r *aclOptions) loadDeclared(ctx context.Context, wanted ...objectref.Ref) 
 		}
 		return all, err
 	}
-	if _, err := loadCluster(ctx, all.Inventory, r.App, &r.connection, wanted...); err != nil {
+	var err error
+	if all.Inventory, err = loadCluster(ctx, r.App, &r.connection, system.Wanted{Running: wanted}); err != nil {
 		return nil, fmt.Errorf("%w; to read manifests instead, pass them with -f", err)
 	}
 	r.inspect(all.Inventory, r.connection.Cluster.Namespace())

@@ -8,10 +8,11 @@ import (
 	"sync"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 )
 
@@ -27,8 +28,8 @@ func (q *questionOptions) eachWorker(ctx context.Context, all *inventory.Set, re
 		return
 	}
 	if q.brokers.live && all.Inventory.Workloads == nil {
-		all = &inventory.Set{Inventory: &inventory.Inventory{}}
-		if _, err := loadCluster(ctx, all.Inventory, q.App, &q.connection); err != nil {
+		inv, err := loadCluster(ctx, q.App, &q.connection, system.Wanted{})
+		if all = (&inventory.Set{Inventory: inv}); err != nil {
 			q.Warn(fmt.Errorf("access through Kafka Connect is unknown: %w", err))
 			return
 		}

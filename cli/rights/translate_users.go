@@ -9,9 +9,10 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 )
 
@@ -22,11 +23,10 @@ func (r *aclOptions) loadWithClients(ctx context.Context) (*inventory.Set, error
 	if len(r.acls) > 0 || r.brokers.given() {
 		return r.load(ctx)
 	}
-	all := &inventory.Set{Inventory: &inventory.Inventory{}}
-	state, err := loadCluster(ctx, all.Inventory, r.App, &r.connection, objectref.Ref{})
-	if err == nil {
-		err = state.addTemplates(ctx, []objectref.Ref{{Kind: "deployment"}, {Kind: "statefulset"}, {Kind: "daemonset"}, {Kind: "cronjob"}})
-	}
+	inv, err := loadCluster(ctx, r.App, &r.connection, system.Wanted{
+		Running: []objectref.Ref{{}}, Templates: []objectref.Ref{{Kind: "deployment"}, {Kind: "statefulset"}, {Kind: "daemonset"}, {Kind: "cronjob"}},
+	})
+	all := &inventory.Set{Inventory: inv}
 	if err != nil {
 		return nil, fmt.Errorf("%w; to read manifests instead, pass them with -f", err)
 	}
@@ -167,7 +167,7 @@ func (t *rolesTranslation) sideEffects(m move) (notes []error) {
 		notes = append(notes, fmt.Errorf("%s: %s", m.to, gains))
 	}
 	for _, source := range t.all.Inventory.Grants {
-		if source.ACLSource == t.all.UserOf(m.from) && len(source.Root.At("spec", "quotas").Entries()) > 0 {
+		if user := t.all.UserOf(m.from); user != nil && source.Object == user.Object && len(source.Root.At("spec", "quotas").Entries()) > 0 {
 			notes = append(notes, fmt.Errorf("the quotas of %s do not apply to %s; set client limits for it instead", source.Object, m.to))
 		}
 	}

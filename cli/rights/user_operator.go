@@ -8,9 +8,9 @@ import (
 	"sync"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/internal/acl/inventory"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 

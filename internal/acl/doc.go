@@ -7,7 +7,6 @@
 //   - aclsource reads scripts in pods and the resources of other ACL tools.
 //   - learn derives them from an authorizer's log.
 //
-// inventory combines those of one Kafka cluster, for can-i and the other commands.
 // aclsync plans and applies the changes, both for sluice acl apply and for the controller in rbacsync,
 // which publishes its state through rbacstatus, and that of each namespace through teamstatus.
 // rolesconfig is that controller's config, which the CLI and the rules read too.

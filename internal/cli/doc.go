@@ -1,6 +1,5 @@
 // Package cli groups the code behind the commands in the public cli packages.
 //
 //   - app holds what they share: streams, common flags, inputs and their environments, and exit codes.
-//   - aclinput reads manifests into the inventory of the commands about ACLs and Roles.
 //   - export writes the cluster state for sluice context export and --context.
 package cli

@@ -1,11 +1,14 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -22,59 +25,78 @@ func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*links.Client,
 	return all, ctx.Err()
 }
 
-// Network builds the connection graph of the inputs and context files. It also returns the errors
-// for inputs that could not be read.
-func (r *Review) Network(ctx context.Context, inputs []*Input, extent graph.Extent) (*graph.Network, []error, error) {
-	var checked, others []pipeline.Request
-	unread := r.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
-		object.SkipMutators = extent == graph.Part // admission cannot fix the connections blocked in this mode
+// Load returns the system of the inputs and context files.
+func (r *Review) Load(ctx context.Context, inputs []*Input, extent graph.Extent) *system.System {
+	source := system.Source{Pipeline: r.Pipeline, Extent: extent}
+	source.Unread = r.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
 		if own {
-			checked = append(checked, object)
+			source.Objects = append(source.Objects, object)
 		} else {
-			others = append(others, object)
+			source.Context = append(source.Context, object)
 		}
 	})
-	if ctx.Err() != nil {
-		return nil, nil, ctx.Err()
-	}
-	network, err := graph.New(ctx, r.Pipeline, checked, others, extent)
+	return system.Load(source)
+}
+
+// Inventory returns that of the inputs and context files. Its Unread has the problems with single documents.
+func (a *App) Inventory(ctx context.Context, inputs []*Input) (*inventory.Inventory, error) {
+	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	for _, member := range checkedMembers(network, checked) {
+	inv := review.Load(ctx, inputs, graph.Whole).Inventory(ctx)
+	inv.Unread = append(problems, inv.Unread...)
+	return inv, ctx.Err()
+}
+
+// Network returns the connection graph of the inputs and context files, and the errors for inputs that
+// could not be read.
+func (r *Review) Network(ctx context.Context, inputs []*Input, extent graph.Extent) (*graph.Network, []error, error) {
+	loaded := r.Load(ctx, inputs, extent)
+	network, err := r.trace(ctx, inputs, loaded)
+	return network, loaded.Unread, err
+}
+
+// trace returns the graph of a system, with what --assume-ambient assumes. It lists what is not decided.
+func (r *Review) trace(ctx context.Context, inputs []*Input, loaded *system.System) (*graph.Network, error) {
+	network, err := loaded.Network(ctx)
+	if err := cmp.Or(ctx.Err(), err); err != nil {
+		return nil, err
+	}
+	for _, member := range checkedMembers(network, loaded.Objects) {
 		r.noteMissingConfig(ctx, member)
 		if r.app.Judges && r.app.complete {
 			r.noteUnknown(ctx, network, member)
 		}
 	}
 	if len(r.moved) == 0 {
-		return network, unread, nil
+		return network, nil
 	}
-	before, _, err := r.app.newReview(r.Settings, r.state, r.contextInputs, nil).Network(ctx, inputs, extent)
+	before, _, err := r.app.newReview(r.Settings, r.state, r.contextInputs, nil).Network(ctx, inputs, loaded.Extent)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	network.MovesFrom(before, r.moved.Assumption())
-	return network, unread, nil
+	return network, nil
+}
+
+// prepareRules adds to the Request what the rules need to know about the whole system.
+func (r *Review) prepareRules(ctx context.Context, inputs []*Input) error {
+	extent := graph.Part
+	if r.app.complete {
+		extent = graph.Whole
+	}
+	loaded := r.Load(ctx, inputs, extent)
+	_, err := r.trace(ctx, inputs, loaded)
+	if err == nil {
+		r.Request, err = loaded.ForRules(ctx, r.Request)
+	}
+	return err
 }
 
 // Has reports whether the inputs or context files contain an object of any of the given kinds.
 func (r *Review) Has(kinds ...surroundings.Kind) bool {
 	return slices.ContainsFunc(kinds, func(kind surroundings.Kind) bool { return len(r.state.NamespacesWith(kind, "")) > 0 })
-}
-
-// blockedConnections returns the connections that are certain to fail.
-func (r *Review) blockedConnections(ctx context.Context, inputs []*Input) (pipeline.BlockedConnections, error) {
-	extent := graph.Part
-	if r.app.complete {
-		extent = graph.Whole
-	}
-	network, _, err := r.Network(ctx, inputs, extent)
-	if err != nil {
-		return nil, err
-	}
-	blocked := network.Endings(ctx)
-	return blocked, ctx.Err()
 }
 
 // EachObject calls visit for every object in the context files (own is false) and then in the

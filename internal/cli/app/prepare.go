@@ -54,7 +54,7 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 		r.Request.Complete = &pipeline.Files{Described: r.Described, Clients: clients}
 	}
 	if a.Judges {
-		if r.Request.Endings, err = r.blockedConnections(ctx, inputs); err != nil {
+		if err := r.prepareRules(ctx, inputs); err != nil {
 			return nil, nil, err
 		}
 	}

@@ -102,7 +102,7 @@ func (p *Pipeline) advertised(ctx context.Context, w *workload.Workload, state s
 	namespace := w.Object.Namespace
 	var byName map[string]string
 	complete := false
-	if process := brokerOf(p.catalogue.Recognise(ctx, replica.Apply(w.Root, namespace), namespace, state)); process != nil {
+	if process := BrokerOf(p.catalogue.Recognise(ctx, replica.Apply(w.Root, namespace), namespace, state)); process != nil {
 		byName, complete = process.Advertised(replica.FQDN(namespace))
 		if legacy := broker.Of(process).LegacyAdvertised(); legacy != nil {
 			port := workload.HiddenPart
@@ -146,8 +146,8 @@ func (p *Pipeline) admit(ctx context.Context, request Request, w *workload.Workl
 	return p.catalogue.Recognise(ctx, admitted.Root, request.Namespace, state), state, nil
 }
 
-// brokerOf returns the broker among a workload's processes, or nil. w may be nil.
-func brokerOf(w *workload.Workload) *workload.Process {
+// BrokerOf returns the broker among a workload's processes, or nil. w may be nil.
+func BrokerOf(w *workload.Workload) *workload.Process {
 	if w == nil {
 		return nil
 	}
@@ -157,4 +157,4 @@ func brokerOf(w *workload.Workload) *workload.Process {
 	return nil
 }
 
-func runsBroker(w *workload.Workload) bool { return brokerOf(w) != nil }
+func runsBroker(w *workload.Workload) bool { return BrokerOf(w) != nil }

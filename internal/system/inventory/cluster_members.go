@@ -18,7 +18,7 @@ func (s *BrokerConfig) SameCluster(other *BrokerConfig) mesh.Answer {
 	if s.Operated || other.Operated || s.Cluster == other.Cluster {
 		return mesh.AnswerOf(s.Cluster == other.Cluster && s.Operated == other.Operated)
 	}
-	return s.Node().SameCluster(other.Node())
+	return s.node.SameCluster(other.node)
 }
 
 // ConfigOf returns the authorizer config of a listener's brokers, or nil.

@@ -1,11 +1,9 @@
 package inventory
 
 import (
-	"context"
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
@@ -15,18 +13,6 @@ import (
 )
 
 // This file relates the Roles controller's names for Kafka clusters, which labels use, to brokers.
-
-// NoteController records the Kafka clusters of a pod that runs the controller. Services must be set.
-func (inv *Inventory) NoteController(ctx context.Context, pod *document.Node, namespace string) {
-	text, _ := rolesconfig.FileOf(ctx, inv.Services, pod, namespace)
-	config, _ := rolesconfig.Read(text)
-	if config == nil {
-		return
-	}
-	for _, one := range config.Clusters {
-		inv.Roles.manage(one)
-	}
-}
 
 func (s *RoleSource) manage(cluster rolesconfig.Cluster) {
 	if !slices.Contains(s.Managed, cluster) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/model/operator"
@@ -37,10 +38,19 @@ func (o *Origin) key(namespace string) string {
 	return ""
 }
 
+// copyOf returns a source whose fields can be set and appended to.
+func copyOf(source *objects.ACLSource) *objects.ACLSource {
+	own := *source
+	c := &own.Conditions
+	own.ACLs, c.Uncertain, c.Doubts = slices.Clip(own.ACLs), slices.Clone(c.Uncertain), slices.Clip(c.Doubts)
+	c.Removals, c.Roles = slices.Clip(c.Removals), slices.Clip(c.Roles)
+	return &own
+}
+
 func (g *Source) suspend(why error) { g.Conditions.Suspend(&g.ACLs, why) }
 
-// PlaceUsers assigns each Strimzi KafkaUser to the Kafka resource whose User Operator applies it.
-func (inv *Inventory) PlaceUsers() {
+// placeUsers assigns each Strimzi KafkaUser to the Kafka resource whose User Operator applies it.
+func (inv *Inventory) placeUsers() {
 	kafkas := slices.DeleteFunc(slices.Clone(inv.Brokers), func(one *BrokerConfig) bool { return !one.Is(surroundings.StrimziKafka) })
 	for i := range inv.Grants {
 		user := &inv.Grants[i]
@@ -246,6 +256,7 @@ func (sel *Selection) members(all *Set, chosen pods.ClusterName, brokers []*Brok
 		if !grant.Own || grant.Cluster.Name != "" && !sel.MatchesCluster(grant.Cluster) {
 			continue
 		}
+		grant.ACLSource = copyOf(grant.ACLSource) // the inventory may be used for another cluster
 		target := grant.Conditions.Target
 		writes, err := all.Inventory.writesTo(&grant, brokers)
 		switch {
@@ -259,7 +270,6 @@ func (sel *Selection) members(all *Set, chosen pods.ClusterName, brokers []*Brok
 		case target.Conflicts(joined):
 			return nil, fmt.Errorf("the objects belong to several Kafka clusters (%s, %s); select one with --cluster", joined, target)
 		case writes == mesh.Unknown:
-			grant.ACLSource = new(*grant.ACLSource) // the inventory may be used for another cluster
 			grant.suspend(errUnknownCluster)
 		}
 		joined, members = joined.Join(target), append(members, grant)

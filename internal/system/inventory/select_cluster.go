@@ -31,7 +31,6 @@ func (sel *Selection) Choose(all *Set) error {
 	}
 	all.Config.AllowIfNone = sel.AllowIfNone
 	inv := all.Inventory
-	inv.PlaceUsers()
 	if sel.Cluster == "" && sel.ClientsCluster != nil {
 		sel.reached = sel.ClientsCluster(inv)
 	} else if sel.Cluster != "" {

@@ -33,8 +33,8 @@ type Limits struct {
 // reportedKind marks brokers that are only known from a status.
 const reportedKind = "Kafka cluster"
 
-// Limit records that only one namespace was read, and adds the Kafka clusters of its status.
-func (inv *Inventory) Limit(limited *Limits) {
+// limit records that only one namespace was read, and adds the Kafka clusters of its status.
+func (inv *Inventory) limit(limited *Limits) {
 	inv.Limited = limited
 	visible, knowsController := slices.Clone(inv.Brokers), len(inv.Roles.Managed) > 0
 	for i := range limited.Status.Clusters {
@@ -51,7 +51,7 @@ func (inv *Inventory) Limit(limited *Limits) {
 func (inv *Inventory) addReported(c *teamstatus.Cluster) {
 	name := verdict.Object{Kind: reportedKind, Namespace: c.Namespace, Name: c.Name}
 	inv.Brokers = append(inv.Brokers, &BrokerConfig{
-		Origin: Origin{Name: name, Own: true}, Node: func() *topology.Node { return nil },
+		Origin: Origin{Name: name, Own: true},
 		Authorization: &pods.Authorization{
 			Brokers: name, Cluster: pods.ClusterName{Namespace: c.Namespace, Name: c.Name}, Proxied: c.MeshIdentity,
 			Unseen: []string{broker.SuperUsersProperty, broker.AllowEveryoneProperty},

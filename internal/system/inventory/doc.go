@@ -1,8 +1,8 @@
 // Package inventory works out the ACLs of one Kafka cluster from everything that declares them: Roles,
 // KafkaUsers, pods that run kafka-acls, and the resources of ACL tools.
 //
-// A caller adds the brokers, clients and sources that it has read to an Inventory. A Selection then picks
-// one Kafka cluster and fills a Set with its ACLs and authorizer config:
+// An Inventory is the part of a system.System that has the Kafka clusters, their clients and those sources.
+// A Selection picks one cluster, and fills a Set with its ACLs and authorizer config:
 //
 //	set := &inventory.Set{Inventory: inv}
 //	err := errors.Join(selection.Choose(set), selection.AddRoles(set), selection.Finish(set))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
@@ -57,6 +58,8 @@ type Set struct {
 	// Unseen lists the warnings about settings that the brokers' manifests do not show.
 	Unseen    []error
 	Inventory *Inventory
+	// settings lists the authorizer settings in files that are not manifests.
+	settings []string
 }
 
 // Index returns the index of the ACLs that are certainly in force.
@@ -86,7 +89,7 @@ func (set *Set) NoteSkipped(name, text string) {
 	if aclsource.MayDefineACLs(text) {
 		set.Doubts = append(set.Doubts, fmt.Errorf("%s: this file appears to define ACLs in a form that Sluice does not read; skip it with --exclude if they are not in force", name))
 	}
-	set.Inventory.noteSettings(text)
+	set.settings = append(set.settings, aclsource.Settings(document.NewString(text))...)
 }
 
 // AddListing adds the ACLs of a listing, and notes the principals that stand for others.
@@ -127,3 +130,6 @@ func (set *Set) RemovalTexts() (texts []string) {
 	}
 	return texts
 }
+
+// Settings lists the authorizer settings in objects and files that are not known to be brokers.
+func (set *Set) Settings() []string { return slices.Concat(set.settings, set.Inventory.Settings) }

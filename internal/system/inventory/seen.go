@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// See records an object's namespace, and the object if it is a service account. namespace is used
-// if it has none.
-func (inv *Inventory) See(object verdict.Object, namespace string) {
-	switch object.Namespace = cmp.Or(object.Namespace, namespace); object.Kind {
+// See records an object's namespace, and the object if it is a service account.
+func (inv *Inventory) See(object verdict.Object) {
+	switch object.Kind {
 	case surroundings.NamespaceKind.Name:
 		object.Namespace = object.Name
 	case surroundings.ServiceAccount.Name:
@@ -64,7 +64,7 @@ func (inv *Inventory) Named() (all []verdict.Object) {
 func (inv *Inventory) AddRunning(running *Inventory) {
 	inv.Limited = running.Limited
 	for namespace := range running.namespaces {
-		inv.See(verdict.Object{}, namespace)
+		inv.See(verdict.Object{Namespace: namespace})
 	}
 	if len(inv.Roles.KafkaNamespaces) == 0 {
 		inv.Roles.KafkaNamespaces = running.Roles.KafkaNamespaces
@@ -72,4 +72,9 @@ func (inv *Inventory) AddRunning(running *Inventory) {
 	if len(inv.Roles.Managed) == 0 {
 		inv.Roles.Managed = running.Roles.Managed
 	}
+}
+
+// HasClient reports whether a reference selects a workload.
+func (inv *Inventory) HasClient(wanted objectref.Ref) bool {
+	return slices.ContainsFunc(slices.Concat(inv.Clients, inv.Others), func(client *links.Client) bool { return wanted.Matches(client.Object) })
 }
