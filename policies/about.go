@@ -9,35 +9,9 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/findings/about"
+	"github.com/sluice-dev/sluice/internal/rules/subjects"
 	"github.com/sluice-dev/sluice/verdict"
 )
-
-// identifying lists the facts that tell a subject from the others of its kind in one object. Its
-// container, if it has one, always does.
-var identifying = map[facts.Subject][]string{
-	facts.ACL:                 {"principal"},
-	facts.Certificate:         {"certificate"},
-	facts.ClientLimit:         {"client"},
-	facts.ClientSetting:       {"setting"},
-	facts.Credential:          {"name"},
-	"delegation":              {"team"},
-	facts.Dial:                {"program", "target"},
-	facts.EnvoyPatch:          {"filter"},
-	"koperator-companion":     {"companion_kind", "companion"},
-	"koperator-listener":      {"listener"},
-	"koperator-node-listener": {"listener"},
-	facts.MeshIdentity:        {"detail"},
-	facts.Mirror:              {"source", "target"},
-	facts.PluginFeature:       {"feature"},
-	facts.Service:             {"service"},
-	facts.ServicePort:         {"service"},
-	facts.StrimziCompanion:    {"companion_kind", "companion"},
-	"strimzi-internal-port":   {"internal_port"},
-	facts.StrimziListener:     {"listener"},
-	"oauth-listener":          {"listener"},
-	"token-listener":          {"listener"},
-	facts.StrimziSuperUser:    {"super_user"},
-}
 
 // origin is where a finding comes from. Finding.About is computed from it.
 type origin struct {
@@ -61,7 +35,7 @@ func (o *origin) about() verdict.About {
 }
 
 func (o *origin) items() []about.Item {
-	items, names := []about.Item{o.whereabouts()}, slices.Concat(identifying[o.subject.Named()], o.rule.About)
+	items, names := []about.Item{o.whereabouts()}, slices.Concat(subjects.About(o.subject.Named()), o.rule.About)
 	if o.custom && o.rule.About == nil && o.subject.Named() == facts.Connection {
 		names = append(names, "because")
 	}

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/open-policy-agent/opa/v1/ast"
+
+	"github.com/sluice-dev/sluice/internal/rules/subjects"
 )
 
 // incidental are the facts that messages may mention without identifying a finding.
@@ -36,7 +38,7 @@ func TestFindingsAreIdentifiedByWhatTheirMessagesName(t *testing.T) {
 				}
 				fact := textOf(ref[1])
 				for _, subject := range rule.Subjects {
-					if !slices.Contains(slices.Concat(identifying[subject], rule.About, incidental, []string{"container"}), fact) {
+					if !slices.Contains(slices.Concat(subjects.About(subject), rule.About, incidental, []string{"container"}), fact) {
 						t.Errorf("%s names the fact %s in a message: add it to custom.about, or to the incidental facts in this test", rule.ID, fact)
 					}
 				}

@@ -6,22 +6,13 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/facts/objects"
-	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
-	"github.com/sluice-dev/sluice/internal/rules/koperatorfacts"
-	"github.com/sluice-dev/sluice/internal/rules/restfacts"
-	"github.com/sluice-dev/sluice/internal/rules/rolefacts"
-	"github.com/sluice-dev/sluice/internal/rules/tokenfacts"
+	"github.com/sluice-dev/sluice/internal/rules/subjects"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // classes lists all fact classes. A rule can use the facts in the table of its subject's class.
-var classes = slices.Concat(pods.Classes, objects.Classes, []facts.Class{
-	rolefacts.Class, rolefacts.ClusterClass, rolefacts.DelegationClass, featurefacts.Class, koperatorfacts.Class, restfacts.Class, tokenfacts.Class,
-	tokenfacts.ValidatorClass,
-})
+var classes = subjects.Classes()
 
 // Classes returns all classes, processes first.
 func Classes() []facts.Class { return slices.Clone(classes) }
@@ -46,16 +37,12 @@ func classOf(name facts.Subject) *facts.Class {
 
 // observe returns the instances to check for a workload, processes first.
 func observe(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, missing []facts.Companion) []facts.Instance {
-	return append(pods.Observe(ctx, w, state, missing), objects.CommandsOf(ctx, w, state)...)
+	return subjects.Public(ctx, &subjects.Input{Workload: w, State: state, Missing: missing})
 }
 
-// subjectsOf returns the instances to check for an object that runs no recognized process. ok is
-// false if there are none.
-func subjectsOf(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings, missing []facts.Companion) (all []facts.Instance, ok bool) {
-	home := facts.HomeOf(surroundings.Object{Root: root}, namespace)
-	all = append(objects.Find(ctx, home, state), objects.MissingCompanions(home, missing)...)
-	all = append(all, pods.ObserveResource(ctx, root, namespace, state, missing...)...)
-	return all, len(all) > 0
+// subjectsOf returns the instances to check for an object that runs no recognized process.
+func subjectsOf(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings, missing []facts.Companion) []facts.Instance {
+	return subjects.Public(ctx, &subjects.Input{Home: facts.HomeOf(surroundings.Object{Root: root}, namespace), State: state, Missing: missing})
 }
 
 // containerOf returns the name of the container that a finding is about: the subject's own, or else

@@ -15,7 +15,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/internal/findings/about"
+	"github.com/sluice-dev/sluice/internal/rules/subjects"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -98,23 +98,24 @@ func (e *Engine) Judge(ctx context.Context, w *workload.Workload, state surround
 // JudgeObject is like Judge for an object that runs no recognized process. namespace is used if the
 // object does not set one. ok is false if the object has nothing to check.
 func (e *Engine) JudgeObject(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings, missing ...facts.Companion) (findings []Finding, ok bool, err error) {
-	subjects, ok := subjectsOf(ctx, root, namespace, state, missing)
-	if !ok {
-		return nil, false, nil
-	}
-	findings, err = e.evaluateAll(ctx, subjects)
-	return findings, true, err
+	all := subjectsOf(ctx, root, namespace, state, missing)
+	findings, err = e.evaluateAll(ctx, all)
+	return findings, len(all) > 0, err
 }
 
 // JudgeEach is like Judge for instances that the caller has collected.
-func (e *Engine) JudgeEach(ctx context.Context, subjects []facts.Instance) ([]Finding, error) {
-	return e.evaluateAll(ctx, subjects)
+func (e *Engine) JudgeEach(ctx context.Context, instances []facts.Instance) ([]Finding, error) {
+	return e.evaluateAll(ctx, instances)
 }
 
-func (e *Engine) evaluateAll(ctx context.Context, subjects []facts.Instance) ([]Finding, error) {
+func (e *Engine) evaluateAll(ctx context.Context, all []facts.Instance) ([]Finding, error) {
 	var findings []Finding
 	var failed []error
-	for _, s := range subjects {
+	identify := false
+	for _, s := range all {
+		if marked, ok := s.(subjects.InFile); ok {
+			s, identify = marked.Instance, true
+		}
 		found, err := e.evaluate(ctx, s)
 		if err != nil {
 			failed = append(failed, fmt.Errorf("some rules for %s could not be evaluated: %w", s.Called(), err))
@@ -127,7 +128,7 @@ func (e *Engine) evaluateAll(ctx context.Context, subjects []facts.Instance) ([]
 	})
 	findings = deduplicate(findings)
 	for i := range findings {
-		if about.IsWanted(ctx) {
+		if identify {
 			findings[i].About = findings[i].origin.about()
 		}
 		findings[i].origin = nil

@@ -18,8 +18,7 @@ func Facts(ctx context.Context, w *workload.Workload, state surroundings.Surroun
 // ObjectFacts returns the rule input for an object that runs no recognized process. namespace is
 // used if the object does not set one. The result is empty for unsupported kinds.
 func ObjectFacts(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings, missing ...facts.Companion) []facts.Sheet {
-	all, _ := subjectsOf(ctx, root, namespace, state, missing)
-	return sheets(all)
+	return sheets(subjectsOf(ctx, root, namespace, state, missing))
 }
 
 // FactsOf returns the rule input for instances that the caller has collected.

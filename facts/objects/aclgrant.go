@@ -66,7 +66,7 @@ func finishACLs(ctx context.Context, all []*acl, state surroundings.Surroundings
 	}
 	groupByGrant(all)
 	if all[0].origin != string(aclsource.FromRole) { // package rolefacts checks those on the Role
-		checkPartitions(ctx, all)
+		checkPartitions(ctx, all, state)
 	}
 	return subjects
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // checkPartitions sets the facts about ACLs on partitions, on the first operation of each grant.
-func checkPartitions(ctx context.Context, all []*acl) {
+func checkPartitions(ctx context.Context, all []*acl, state surroundings.Surroundings) {
 	type grant struct {
 		at   script.Place
 		name string
@@ -38,7 +38,7 @@ func checkPartitions(ctx context.Context, all []*acl) {
 		}
 		support, asked := supports[target]
 		if !asked {
-			support = featurefacts.SupportAt(ctx, target)
+			support = featurefacts.SupportAt(ctx, state, target)
 			supports[target] = support
 		}
 		if !granted[key] && (!asked || support.State != string(mesh.Unknown)) {

@@ -78,14 +78,14 @@ func mentionsVersion(text string) bool {
 
 // settingsOfPod returns the settings in a pod's containers. It skips servers, whose images may use
 // such a variable for their own version.
-func settingsOfPod(ctx context.Context, w *workload.Workload, in facts.Home) (all []facts.Instance) {
+func settingsOfPod(w *workload.Workload, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
 	for _, container := range w.Containers() {
 		if slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Container == container && p.Role.Serves() }) {
 			continue
 		}
 		add := func(node *document.Node, text string) {
 			clientSettings(text, func(at []int, version string) {
-				all = append(all, &clientSetting{in, script.At(node), text[at[0]:at[1]], version, featurefacts.IsOldProducer(ctx, w)})
+				all = append(all, &clientSetting{in, script.At(node), text[at[0]:at[1]], version, featurefacts.IsOldProducer(state, w)})
 			})
 		}
 		for _, entry := range container.Get("env").Items() {

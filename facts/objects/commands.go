@@ -22,5 +22,5 @@ func podCommands(ctx context.Context, in facts.Home, state surroundings.Surround
 // Jobs, mirrors, operators, client settings, sidecars and Kafka Streams applications.
 func CommandsOf(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) []facts.Instance {
 	in := facts.HomeOf(surroundings.Object{Root: w.Root}, w.Object.Namespace)
-	return slices.Concat(declaredACLs(ctx, in, state), dials(ctx, w, in, state), jobs(ctx, w, in, state), mirrors(ctx, w, in, state), operatorPods(ctx, w, in, state), settingsOfPod(ctx, w, in), sidecars(ctx, w, in, state), streamsOf(ctx, w, in, state))
+	return slices.Concat(declaredACLs(ctx, in, state), dials(ctx, w, in, state), jobs(ctx, w, in, state), mirrors(ctx, w, in, state), operatorPods(ctx, w, in, state), settingsOfPod(w, in, state), sidecars(ctx, w, in, state), streamsOf(ctx, w, in, state))
 }

@@ -163,7 +163,7 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 		host, _ := p.resolve(name)
 		return brokersBehind(ctx, host, state)
 	}
-	p.isOldProducer = func(brokers ...*workload.Process) bool { return featurefacts.IsOldProducer(ctx, w, brokers...) }
+	p.isOldProducer = func(brokers ...*workload.Process) bool { return featurefacts.IsOldProducer(state, w, brokers...) }
 	p.waypointOf = func(principal string) string { return mesh.WaypointOfPrincipal(ctx, state, principal) }
 	p.findServices(ctx, state)
 	p.findBudgets(ctx, state)

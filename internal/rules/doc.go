@@ -1,6 +1,7 @@
 // Package rules groups the facts that Rego rules read, apart from those in the public package facts.
 // Its packages phrase the answers of the other domains as facts.
 //
+//   - subjects has the table of all subjects, including those of package facts.
 //   - rolefacts describes the Kafka rules of a Role, and the clusters that Roles apply to.
 //   - featurefacts describes whether the plugin's optional features take effect.
 //   - koperatorfacts describes the listeners of a KafkaCluster.

@@ -4,7 +4,6 @@ package about
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -41,15 +40,6 @@ type Lister interface {
 	// Occurrences returns all that such a fact stands for. It returns nil for any other fact.
 	Occurrences(fact string) []Item
 }
-
-type wantedKey struct{}
-
-// Want returns a context in which rules record what their findings are about. Only files have
-// baselines, so admission does not pay for that.
-func Want(ctx context.Context) context.Context { return context.WithValue(ctx, wantedKey{}, true) }
-
-// IsWanted reports whether a context comes from Want.
-func IsWanted(ctx context.Context) bool { return ctx.Value(wantedKey{}) != nil }
 
 // Text converts the value of a fact. It returns "" for false and 0, which mean that it is absent.
 func Text(value any) string {

@@ -38,16 +38,23 @@ type Admitted struct {
 	PinnedPlugin string
 }
 
-type checkerKey struct{}
-
-// Attach makes the checker available to the facts of ACLs and clients, which get no settings.
-func (c *Checker) Attach(ctx context.Context) context.Context {
-	return context.WithValue(ctx, checkerKey{}, c)
+// view is cluster state with a Checker.
+type view struct {
+	surroundings.Surroundings
+	checker *Checker
 }
 
-func attached(ctx context.Context) *Checker {
-	c, _ := ctx.Value(checkerKey{}).(*Checker)
-	return c
+func (v view) Unwrap() surroundings.Surroundings { return v.Surroundings }
+
+// View returns state for the public packages in facts, whose released functions take no settings. c may be nil.
+func (c *Checker) View(state surroundings.Surroundings) surroundings.Surroundings {
+	return view{state, c}
+}
+
+// checkerOf returns nil unless state is a result of View.
+func checkerOf(state surroundings.Surroundings) *Checker {
+	v, _ := state.(view)
+	return v.checker
 }
 
 // brokers is the config that the brokers of one object run with.
@@ -184,9 +191,9 @@ func (b *brokers) notApplied(feature *features.Feature, plan *features.Plan) str
 
 // IsOldProducer reports whether the settings, or one of the brokers that a pod connects to, list its
 // service account as an old producer.
-func IsOldProducer(ctx context.Context, w *workload.Workload, brokers ...*workload.Process) bool {
+func IsOldProducer(state surroundings.Surroundings, w *workload.Workload, brokers ...*workload.Process) bool {
 	account := w.Object.Namespace + "/" + topology.ServiceAccount(w.Pod)
-	if c := attached(ctx); c != nil && slices.Contains(c.Settings.Identity.OldProducers, account) {
+	if c := checkerOf(state); c != nil && slices.Contains(c.Settings.Identity.OldProducers, account) {
 		return true
 	}
 	return slices.ContainsFunc(brokers, func(broker *workload.Process) bool {

@@ -94,8 +94,8 @@ type Target struct {
 }
 
 // SupportAt returns the support of a target's brokers.
-func SupportAt(ctx context.Context, target Target) Support {
-	c := attached(ctx)
+func SupportAt(ctx context.Context, state surroundings.Surroundings, target Target) Support {
+	c := checkerOf(state)
 	if c == nil || target.Namespace == "" {
 		return Support{unknown, "its Kafka cluster is unknown"}
 	}
@@ -119,11 +119,7 @@ func SupportAt(ctx context.Context, target Target) Support {
 const needsBrokers = "; sluice check can tell if it gets the brokers' manifests too"
 
 // SupportForRole returns the support of the brokers that a Role in a namespace can apply to.
-func SupportForRole(ctx context.Context, namespace string) Support {
-	c := attached(ctx)
-	if c == nil {
-		return Support{unknown, "its Kafka cluster is unknown"}
-	}
+func (c *Checker) SupportForRole(ctx context.Context, namespace string) Support {
 	switch listed := c.Settings.Roles.Namespaces; {
 	case slices.Contains(listed, namespace):
 		return c.supportIn(ctx, []string{namespace}, true)
@@ -248,11 +244,7 @@ func (b brokerObject) authorizer() broker.Value {
 
 // WithoutAuthorizer returns an object with brokers if all that a Role in a namespace can apply to are
 // known to have no authorizer, and otherwise "". It runs for every Role, so it lists no live pods.
-func WithoutAuthorizer(ctx context.Context, namespace string) (first string) {
-	c := attached(ctx)
-	if c == nil {
-		return ""
-	}
+func (c *Checker) WithoutAuthorizer(ctx context.Context, namespace string) (first string) {
 	namespaces := c.Settings.Roles.Namespaces
 	if len(namespaces) == 0 || slices.Contains(namespaces, namespace) {
 		namespaces = []string{namespace}

@@ -19,7 +19,7 @@ func RequestsIdentity(ctx context.Context, state surroundings.Surroundings, name
 		return mesh.Yes
 	}
 	setting := ""
-	if c := attached(ctx); c != nil {
+	if c := checkerOf(state); c != nil {
 		setting = string(c.Settings.Mutators["principal-builder"])
 	}
 	for _, kind := range brokerKinds {

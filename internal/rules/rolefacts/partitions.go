@@ -13,14 +13,14 @@ import (
 
 // partitionSupport returns a function that looks at the brokers on its first call. It reports an unknown
 // result only then, because that is about the input and not about a rule.
-func partitionSupport(ctx context.Context, in facts.Home, namespace string) func() featurefacts.Support {
+func partitionSupport(ctx context.Context, features *featurefacts.Checker, in facts.Home, namespace string) func() featurefacts.Support {
 	var support featurefacts.Support
 	return func() featurefacts.Support {
 		switch {
 		case in.Name.Kind == kafkaroles.ClusterRoleKind.Name, support.State == string(mesh.Unknown):
 			return featurefacts.Support{}
 		case support.State == "":
-			support = featurefacts.SupportForRole(ctx, namespace)
+			support = features.SupportForRole(ctx, namespace)
 		}
 		return support
 	}

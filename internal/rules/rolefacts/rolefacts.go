@@ -103,7 +103,8 @@ const maxRules = 512
 
 // Of returns the instances in an object, or nil unless it is a Role with Kafka rules, a faulty or delegating RoleBinding
 // for one, or an operator's resource whose ACLs follow Roles.
-func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kafkaNamespaces []string) (all []facts.Instance) {
+func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, features *featurefacts.Checker) (all []facts.Instance) {
+	kafkaNamespaces := features.Settings.Roles.Namespaces
 	if surroundings.KindOf(in.Root) == kafkaroles.BindingKind {
 		bound := kafkaroles.ReadBinding(ctx, state, in.Root, in.Name.Namespace)
 		return append(invalidParts(in, &bound), delegationsOf(ctx, in, &bound, state)...)
@@ -119,7 +120,7 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 	} else if len(kafkaNamespaces) > 0 && role.Namespace != "" {
 		template.inKafkaNamespace = mesh.No
 	}
-	support := partitionSupport(ctx, in, role.Namespace)
+	support := partitionSupport(ctx, features, in, role.Namespace)
 	operators := sync.OnceValue(func() []verdict.Object { return userOperators(ctx, state, role, kafkaNamespaces) })
 	for i := range role.Rules[:min(len(role.Rules), maxRules)] {
 		one, meaning := template, role.Rules[i].Read()
@@ -153,7 +154,7 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 		all = append(all, &template)
 	}
 	if role.Kind == kafkaroles.RoleKind.Name && slices.ContainsFunc(all, func(one facts.Instance) bool { return !one.(*rule).onlyREST() }) {
-		all[0].(*rule).openBrokers = featurefacts.WithoutAuthorizer(ctx, role.Namespace)
+		all[0].(*rule).openBrokers = features.WithoutAuthorizer(ctx, role.Namespace)
 	}
 	return all
 }

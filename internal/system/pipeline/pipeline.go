@@ -15,11 +15,8 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
-	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
-	"github.com/sluice-dev/sluice/internal/rules/koperatorfacts"
-	"github.com/sluice-dev/sluice/internal/rules/rolefacts"
-	"github.com/sluice-dev/sluice/internal/rules/tokenfacts"
+	"github.com/sluice-dev/sluice/internal/rules/subjects"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/operators"
@@ -169,10 +166,6 @@ type Result struct {
 // Review patches one object and evaluates the rules on it. An error means that the rules could not
 // be evaluated; the object is still patched, and the result holds everything else.
 func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) {
-	if request.Document != nil {
-		ctx = about.Want(ctx)
-	}
-	ctx = p.features.Attach(ctx)
 	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
 	if w == nil {
 		return p.withoutProcess(ctx, &request)
@@ -237,13 +230,9 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 	}
 	w.Creating, w.AwaitsIdentity = request.Creating, awaitsIdentity
 	identity := p.checkIdentity(ctx, &request, w, state)
-	problems := slices.Concat(request.Endings.of(request.Root, w.Object), identity.Problems, unpatched, tokenfacts.OfWorkload(ctx, w, state))
-	if request.Facts {
-		result.Sheets = append(policies.Facts(ctx, w, state, missing...), policies.FactsOf(problems)...)
-	}
-	findings, err := p.engine.Judge(ctx, w, state, missing...)
-	more, failed := p.engine.JudgeEach(ctx, problems)
-	findings, err = append(findings, more...), errors.Join(err, failed)
+	in := &subjects.Input{Workload: w, State: state, Missing: missing, Features: p.features}
+	internal, _ := subjects.Internal(ctx, in)
+	findings, err := p.evaluate(ctx, &request, &result, subjects.Public(ctx, in), slices.Concat(request.Endings.of(request.Root, w.Object), identity.Problems, unpatched, internal))
 	p.addFindings(&result, findings, request.Root, w, locations)
 	result.recordIdentity(identity)
 	if err != nil {
@@ -281,23 +270,17 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	named := result.Object
 	named.Namespace = cmp.Or(named.Namespace, request.Namespace)
 	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
-	home := facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}
-	kafkaRules := rolefacts.Of(ctx, home, p.surroundings, p.settings.Roles.Namespaces)
-	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, unpatched, kafkaRules,
-		koperatorfacts.Of(ctx, home), tokenfacts.OfResource(ctx, home, p.surroundings))
 	missing, err := p.missingForResource(ctx, request)
 	if err != nil {
 		return result, err
 	}
-	if request.Facts {
-		result.Sheets = append(policies.ObjectFacts(ctx, request.Root, request.Namespace, p.surroundings, missing...), policies.FactsOf(problems)...)
-	}
-	findings, evaluated, err := p.engine.JudgeObject(ctx, request.Root, request.Namespace, p.surroundings, missing...)
-	if !evaluated && len(problems) == 0 {
+	in := &subjects.Input{Home: facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}, State: p.surroundings, Missing: missing, Features: p.features}
+	internal, related := subjects.Internal(ctx, in)
+	public, others := subjects.Public(ctx, in), slices.Concat(request.Endings.of(request.Root, named), identity.Problems, unpatched, internal)
+	findings, err := p.evaluate(ctx, request, &result, public, others)
+	if len(public)+len(others) == 0 {
 		return result, nil
 	}
-	more, failed := p.engine.JudgeEach(ctx, problems)
-	findings, err = append(findings, more...), errors.Join(err, failed)
 	result.Object = named
 	locations := locator{result.Object, request.Document}
 	p.addFindings(&result, findings, request.Root, nil, locations)
@@ -307,8 +290,25 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 		err = fmt.Errorf("evaluating rules for %s: %w", result.Object, err)
 	}
 	hasResults := len(result.Verdict.Findings)+len(result.Verdict.Skips) > 0
-	result.Recognised = result.Recognised || hasResults || configures(request.Root) || kafkaRules != nil
+	result.Recognised = result.Recognised || hasResults || configures(request.Root) || related
 	return result, err
+}
+
+// evaluate runs the rules on lists of instances, which it may overwrite. The findings of each list stay together.
+func (p *Pipeline) evaluate(ctx context.Context, request *Request, result *Result, lists ...[]facts.Instance) (findings []policies.Finding, err error) {
+	if request.Facts {
+		result.Sheets = policies.FactsOf(slices.Concat(lists...))
+	}
+	for _, list := range lists {
+		if request.Document != nil {
+			for i, one := range list {
+				list[i] = subjects.InFile{Instance: one}
+			}
+		}
+		more, failed := p.engine.JudgeEach(ctx, list)
+		findings, err = append(findings, more...), errors.Join(err, failed)
+	}
+	return findings, err
 }
 
 // configures reports whether a checked object counts as recognized by its kind alone. Other Roles
