@@ -11,26 +11,26 @@ import (
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/live"
-	"github.com/sluice-dev/sluice/workload"
+	"github.com/sluice-dev/sluice/settings"
 )
 
 // liveBrokers reaches brokers by port-forward. It finds them for each request, because their
 // listeners change between phases.
 type liveBrokers struct {
-	config     *rest.Config
-	recogniser workload.Recogniser
-	cluster    string
-	security   kafka.Options
-	listener   string
+	config   *rest.Config
+	settings settings.Settings
+	cluster  string
+	security kafka.Options
+	listener string
 }
 
 // request connects to the broker in one pod, or to any if pod is empty, and calls do.
 func (b *liveBrokers) request(ctx context.Context, pod string, do func(context.Context, *live.Connection) error) error {
-	found, err := live.Choose(ctx, b.config, b.recogniser, live.Choice{Name: b.cluster})
+	found, err := live.Choose(ctx, b.config, b.settings, live.Choice{Name: b.cluster})
 	if err != nil {
 		return err
 	}
-	found.Brokers = slices.DeleteFunc(found.Brokers, func(broker *live.Broker) bool { return pod != "" && broker.Object.Name != pod })
+	found.Pods = slices.DeleteFunc(found.Pods, func(broker *live.Broker) bool { return pod != "" && broker.Object.Name != pod })
 	if pod != "" && len(found.Running()) == 0 {
 		return errors.New("its broker is not running")
 	}

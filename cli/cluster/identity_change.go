@@ -17,7 +17,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 const identityChangeHelp = `
@@ -167,20 +166,19 @@ func (f *identityFlags) target(ctx context.Context, a *app.App, arguments []stri
 	if err != nil {
 		return nil, err
 	}
-	recogniser := workload.By(settings.Catalogue())
-	chosen, err := live.Choose(ctx, config, recogniser, live.Choice{Name: name, Namespace: f.namespace})
+	chosen, err := live.Choose(ctx, config, settings, live.Choice{Name: name, Namespace: f.namespace})
 	if err != nil {
 		return nil, err
 	}
 	if f.namespace != "" && chosen.Namespace != f.namespace {
 		return nil, fmt.Errorf("--namespace: Kafka cluster %s is not in namespace %s", chosen, f.namespace)
 	}
-	if pod := chosen.Brokers[0].Workload; pod.MadeBy() != nil {
+	if pod := chosen.Pods[0].Workload; pod.MadeBy() != nil {
 		return nil, identitychange.OperatorError(chosen.String(), pod)
 	}
 	target := &identitychange.Target{
 		Namespace: chosen.Namespace, Names: chosen.Names, State: surroundings.WithSettings(state, settings.Mesh), Settings: settings, Out: a.Stdout,
-		Brokers: &liveBrokers{config, recogniser, chosen.String(), security, f.restart.listener},
+		Brokers: &liveBrokers{config, settings, chosen.String(), security, f.restart.listener},
 		Network: func(ctx context.Context) (*graph.Network, error) { return state.Network(ctx, settings) },
 	}
 	if target.Restarter, err = f.restart.restarter(a, config, settings, f.restart.refuseModeChange(a, state, settings)); err != nil {

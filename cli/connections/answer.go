@@ -138,10 +138,6 @@ func (q *options) explain(one *graph.Connection) error {
 	if err := q.WriteTable(nil, rows); err != nil {
 		return err
 	}
-	notes := formatAssumptions(one.Assumptions)
-	if one.Fix != "" {
-		notes += "fix: " + one.Fix + "\n"
-	}
-	_, err := fmt.Fprint(q.Stdout, notes)
+	_, err := fmt.Fprint(q.Stdout, app.Notes(one.Assumptions, one.Fix))
 	return err
 }

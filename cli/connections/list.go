@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -60,7 +61,7 @@ func (q *options) writeList(all []*graph.Connection) error {
 	if len(assumptions) > maxAssumptions {
 		assumptions = append(assumptions[:maxAssumptions], fmt.Sprintf("%d more things, which -o json lists", len(assumptions)-maxAssumptions))
 	}
-	notes.WriteString(formatAssumptions(assumptions))
+	notes.WriteString(app.Notes(assumptions, ""))
 	if notes.Len() == 0 {
 		return nil
 	}
@@ -70,13 +71,6 @@ func (q *options) writeList(all []*graph.Connection) error {
 
 // maxAssumptions bounds the assumptions below a list.
 const maxAssumptions = 8
-
-func formatAssumptions(assumptions []string) string {
-	if len(assumptions) == 0 {
-		return ""
-	}
-	return "assuming:\n  - " + strings.Join(assumptions, "\n  - ") + "\n"
-}
 
 // rows returns one row for the connections of a client that have the same server, port and result, in any environment.
 func (q *options) rows(all []*graph.Connection, merge bool) (rows [][]string) {

@@ -3,6 +3,7 @@ package rights
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
@@ -27,6 +28,8 @@ type canIResult struct {
 	Because   []reason `json:"because"`
 	// Fix lists the ACLs to add or remove so that the answer becomes yes.
 	Fix string `json:"fix,omitempty"`
+	// Assumptions are clauses that state what a yes takes for granted.
+	Assumptions []string `json:"assumptions,omitempty"`
 }
 
 // reason is the decision for one operation.
@@ -65,6 +68,9 @@ func (q *canIOptions) answer(all *inventory.Set, principal string, request acces
 	}
 	if err := q.qualify(&result, all, index, request, checks); err != nil {
 		return canIResult{}, err
+	}
+	if result.Answer == yes {
+		result.Assumptions = all.Assumptions(func(other *access.Index) bool { return access.Allowed(other.Checks(who, request)) })
 	}
 	switch {
 	case result.Answer == no:
@@ -187,9 +193,6 @@ func (q *canIOptions) write(result canIResult) error {
 	if err := q.WriteTable(nil, rows); err != nil {
 		return err
 	}
-	if result.Fix == "" {
-		return nil
-	}
-	_, err := fmt.Fprintf(q.Stdout, "fix: %s\n", result.Fix)
+	_, err := io.WriteString(q.Stdout, app.Notes(result.Assumptions, result.Fix))
 	return err
 }

@@ -265,7 +265,7 @@ func (o *applyOptions) warnAbout(s *brokerSession, plan *aclsync.Plan, known boo
 	if at := slices.IndexFunc(plan.Remove, func(change aclsync.Change) bool { return change.Shared }); at >= 0 {
 		o.Warn(fmt.Errorf("ACLs that another owner also claims are kept, such as %q", plan.Remove[at].ACL))
 	}
-	if chosen := o.brokers.chosen; chosen != nil && len(plan.Add) > 0 && operator.ParentOf(chosen.Brokers[0].Root).MayManageACLs {
+	if chosen := o.brokers.chosen; chosen != nil && len(plan.Add) > 0 && operator.ParentOf(chosen.Pods[0].Root).MayManageACLs {
 		o.Warn(fmt.Errorf("if this cluster has Strimzi's User Operator, it deletes the ACLs of all users that %s does not match", operators.IgnoredUsersVariable))
 	}
 }

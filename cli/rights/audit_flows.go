@@ -14,27 +14,25 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/model/operator"
-	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/verdict"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 // AuditACLs reads the ACLs of each Kafka cluster for the audit's graph, from the same sources as
 // can-i. It is a cluster.ACLReader.
 func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, fromBrokers bool) ([]flow.Source, error) {
-	clusters, err := findClusters(ctx, a, connection)
-	if err != nil || len(clusters) == 0 {
-		return nil, err
-	}
 	inv, unread := loadCluster(ctx, a, connection, system.Wanted{})
+	if inv.State == nil {
+		return nil, unread
+	}
+	clusters := slices.DeleteFunc(slices.Clone(inv.Clusters), func(c *inventory.Cluster) bool { return len(podsOf(c)) == 0 })
 	sources := make([]flow.Source, len(clusters))
 	for i, one := range clusters {
-		r := &aclOptions{App: a, brokers: brokerFlags{live: true, chosen: one}}
-		r.Selection = inventory.Selection{Cluster: one.String(), BrokersNamespace: one.Namespace, BrokersNaming: one.Naming(), BrokersIdentity: one.Identity()}
+		r := &aclOptions{App: a, connection: *connection, brokers: brokerFlags{live: true}}
+		r.Selection = inventory.Selection{Cluster: one.String(), Asks: true, Weighs: true}
 		source := &sources[i]
-		*source = describeCluster(one)
+		*source = describeCluster(one, inv.MeshNaming(one))
 		if source.Open || source.Unknown != "" {
 			continue
 		}
@@ -42,7 +40,7 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 			err := r.addLiveACLs(ctx, source)
 			if err == nil {
 				var declared flow.Source
-				r.addDeclaredACLs(&declared, inv, unread)
+				r.addDeclaredACLs(&declared, inv, one, unread)
 				source.Grants = declared.Grants
 				continue
 			}
@@ -50,7 +48,7 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 			a.Warn(err)
 			source.Notes = append(source.Notes, err.Error())
 		}
-		r.addDeclaredACLs(source, inv, unread)
+		r.addDeclaredACLs(source, inv, one, unread)
 		if label := foreignLabel(&inv.Roles, clusters); label != "" {
 			source.Notes = append(source.Notes, fmt.Sprintf("RoleBindings with the label %s=%s are left out, because no brokers have that name", kafkaroles.ClusterLabel, label))
 		}
@@ -58,42 +56,25 @@ func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFl
 	return sources, nil
 }
 
-// findClusters returns the Kafka clusters in the audited namespaces.
-func findClusters(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags) (all []*live.Cluster, err error) {
-	_, settings, err := connection.Look(ctx, a)
-	if err != nil {
-		return nil, err
-	}
-	config, err := connection.Cluster.Config()
-	if err != nil {
-		return nil, err
-	}
-	namespaces := slices.Compact(slices.Sorted(slices.Values(connection.Names.Namespaces)))
-	if len(namespaces) == 0 {
-		namespaces = []string{""}
-	}
-	for _, namespace := range namespaces {
-		found, err := live.Find(ctx, config, workload.By(settings.Catalogue()), namespace)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, found...)
-	}
-	return all, nil
+// podsOf returns those of a cluster's brokers that were read from pods.
+func podsOf(c *inventory.Cluster) []*inventory.BrokerConfig {
+	return slices.DeleteFunc(slices.Clone(c.Brokers), func(one *inventory.BrokerConfig) bool { return one.Workload == nil })
 }
 
 // describeCluster returns what the broker pods show.
-func describeCluster(c *live.Cluster) flow.Source {
-	authorization := c.Authorization()
+func describeCluster(c *inventory.Cluster, naming rolesconfig.Naming) flow.Source {
+	running := inventory.Cluster{Brokers: podsOf(c)}
+	authorization := running.Authorization()
 	source := flow.Source{Name: c.String(), Config: authorization.Config, Open: errors.Is(authorization.Undecided, pods.ErrNoAuthorizer)}
-	source.PartitionACLs, source.Naming = runningSupport(c).Answer(), c.Naming()
-	for _, broker := range c.Brokers {
-		source.Pods = append(source.Pods, broker.Root.At("metadata", "name").Text())
-		source.Nodes = append(source.Nodes, broker.Object, broker.Authorization.Brokers)
-		if broker.Authorization.Operated {
+	source.PartitionACLs, source.Naming = running.PartitionACLs().Answer(), naming
+	for _, broker := range running.Brokers {
+		source.Pods = append(source.Pods, broker.Pods...)
+		source.Nodes = append(source.Nodes, broker.Name, broker.Brokers)
+		if broker.Operated {
 			source.Nodes = append(source.Nodes, verdict.Object{Kind: "Kafka", Namespace: c.Namespace, Name: c.Names[0]})
 		}
 	}
+	slices.Sort(source.Pods)
 	if authorization.Proxied {
 		source.Host = pods.ProxyAddress
 	}
@@ -104,6 +85,9 @@ func describeCluster(c *live.Cluster) flow.Source {
 }
 
 func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error {
+	if err := r.findBrokers(ctx); err != nil {
+		return err
+	}
 	all := &inventory.Set{}
 	_, err := r.readBrokers(ctx, all)
 	if source.Open = errors.Is(err, kafka.ErrNoAuthorizer); err != nil && !source.Open {
@@ -123,11 +107,11 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 }
 
 // addDeclaredACLs adds the ACLs in the cluster's objects. unread is the error from listing them.
-func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory.Inventory, unread error) {
+func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory.Inventory, c *inventory.Cluster, unread error) {
 	all := &inventory.Set{Inventory: inv}
 	err := errors.Join(unread, errors.Join(inv.Roles.Unread...), r.selected().Choose(all))
 	if len(inv.Roles.Managed) == 0 { // otherwise the controller's config has the name
-		r.Cluster = r.BrokersNamespace + "/" + labelOf(&inv.Roles, r.brokers.chosen)
+		r.Cluster = c.Namespace + "/" + labelOf(&inv.Roles, c)
 	}
 	err = errors.Join(err, r.selected().AddRoles(all))
 	if err == nil {
@@ -150,7 +134,7 @@ func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory.Invento
 
 // labelOf returns the cluster label that stands for a Kafka cluster. By default, the controller names
 // a cluster after its namespace.
-func labelOf(s *inventory.RoleSource, c *live.Cluster) string {
+func labelOf(s *inventory.RoleSource, c *inventory.Cluster) string {
 	labels := s.Clusters()
 	for _, name := range append(slices.Clone(c.Names), c.Namespace) {
 		if slices.Contains(labels, name) {
@@ -161,10 +145,10 @@ func labelOf(s *inventory.RoleSource, c *live.Cluster) string {
 }
 
 // foreignLabel returns a cluster label that stands for none of the clusters, or "".
-func foreignLabel(s *inventory.RoleSource, clusters []*live.Cluster) string {
+func foreignLabel(s *inventory.RoleSource, clusters []*inventory.Cluster) string {
 	for _, label := range s.Clusters() {
-		if !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return labelOf(s, c) == label }) &&
-			!slices.ContainsFunc(s.Managed, func(one rolesconfig.Cluster) bool { return one.Name == label }) {
+		if !slices.ContainsFunc(clusters, func(c *inventory.Cluster) bool { return labelOf(s, c) == label }) &&
+			!slices.ContainsFunc(s.Managed, func(one *inventory.Entry) bool { return one.Name == label }) {
 			return label
 		}
 	}

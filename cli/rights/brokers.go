@@ -23,7 +23,7 @@ type brokerFlags struct {
 	commandConfig, listener string
 	live                    bool
 	// preferred narrows the choice of --live if several Kafka clusters run, and chosen is the result.
-	preferred func(*live.Cluster) bool
+	preferred func(*inventory.Cluster) bool
 	chosen    *live.Cluster
 	// roleNamespaces lists the Kafka namespaces of the Roles controller that --live found.
 	roleNamespaces []string
@@ -181,7 +181,7 @@ func (r *aclOptions) readBrokers(ctx context.Context, all *inventory.Set) (strin
 	if r.brokers.live {
 		all.Configured, all.Proxied = all.Configured || s.superUsersKnown && s.allowIfNoneKnown, s.proxied
 		var versions []int
-		for _, broker := range r.brokers.chosen.Brokers {
+		for _, broker := range r.brokers.chosen.Pods {
 			versions = append(versions, broker.Process.VersionNumber())
 		}
 		all.SetRanges(versions)

@@ -31,7 +31,7 @@ type canIOptions struct {
 
 func canICommand(a *app.App) *cobra.Command {
 	q := &canIOptions{}
-	q.App = a
+	q.App, q.Asks = a, true
 	command := &cobra.Command{
 		Use:   "can-i produce|consume TOPIC | VERB RESOURCE NAME | run CLIENT | --list",
 		Short: "Check whether Kafka ACLs allow a client to do something",

@@ -188,7 +188,11 @@ func noPodsError(inv *inventory.Inventory, wanted objectref.Ref) error {
 // clusterOfClient returns the workloads or the resource of the one cluster that the client of --as
 // connects to. It returns nil if there is no such cluster, or no other.
 func (q *canIOptions) clusterOfClient(inv *inventory.Inventory) []pods.ClusterName {
-	return inv.ClusterOf(q.clients(inv), links.Address(q.to))
+	clients := q.clients(inv)
+	if len(clients) == 0 && q.to.Host != "" { // the address alone selects it
+		clients = append(clients, &links.Client{End: &links.End{Object: verdict.Object{Namespace: q.client.Namespace}}})
+	}
+	return inv.ClusterOf(clients, links.Address(q.to))
 }
 
 // clients returns the workload of --as, or those of its service account.

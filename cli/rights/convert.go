@@ -123,15 +123,12 @@ func (w *aclWriter) write(bindings []access.Binding) error {
 
 // text returns the formatted ACLs, and those that the format cannot express.
 func (w *aclWriter) text(bindings []access.Binding) (text string, rest []access.Binding) {
-	namespace, name, found := strings.Cut(w.Cluster, "/")
-	if !found {
-		namespace, name = "", w.Cluster
-	}
+	named := inventory.ParseCluster(w.Cluster)
 	switch w.form {
 	case asRoles:
-		return access.Roles(bindings, namespace, cmp.Or(w.TrustDomain, rolesconfig.DefaultTrustDomain)), nil
+		return access.Roles(bindings, named.Namespace, cmp.Or(w.TrustDomain, rolesconfig.DefaultTrustDomain)), nil
 	case asKafkaUsers:
-		return access.KafkaUsers(bindings, namespace, name)
+		return access.KafkaUsers(bindings, named.Namespace, named.Name)
 	case asCommands:
 		var out strings.Builder
 		for _, b := range access.Merge(bindings) {

@@ -10,7 +10,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/webhook"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 // findBrokers chooses the Kafka cluster of --live, once. It comes before reading Roles, whose
@@ -33,7 +32,7 @@ func (r *aclOptions) findBrokers(ctx context.Context) error {
 			settings = installed
 		}
 	}
-	chosen, err := live.Choose(ctx, config, workload.By(settings.Catalogue()), live.Choice{Name: r.Cluster, Namespace: r.Namespace, Preferred: r.brokers.preferred})
+	chosen, err := live.Choose(ctx, config, settings, live.Choice{Name: r.Cluster, Namespace: r.Namespace, Preferred: r.brokers.preferred})
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
-	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
@@ -42,14 +41,14 @@ func (q *canIOptions) loadFor(ctx context.Context) (*inventory.Set, error) {
 		if running, err = q.loadRunning(ctx); err != nil {
 			return nil, fmt.Errorf("--as: %w; to name the client directly, use --principal", err)
 		}
-		q.brokers.preferred = func(cluster *live.Cluster) bool { return q.isClientOf(running, cluster) }
+		q.brokers.preferred = func(c *inventory.Cluster) bool { return slices.ContainsFunc(q.listenersInUse(running), c.Has) }
 	}
 	all, err := q.load(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if q.brokers.live {
-		keepCluster(running, q.brokers.chosen)
+		running.Keep(q.brokers.chosen.Cluster)
 		if err := q.addRunning(all, running); err != nil {
 			return nil, err
 		}
@@ -201,20 +200,4 @@ func (q *canIOptions) addRunningConfig(all *inventory.Set, running *inventory.In
 	}
 	all.Proxied = len(brokers) > 0 && !slices.ContainsFunc(brokers, func(config *inventory.BrokerConfig) bool { return !config.Proxied })
 	return nil
-}
-
-// isClientOf reports whether the client of --as may use a Kafka cluster.
-func (q *canIOptions) isClientOf(running *inventory.Inventory, cluster *live.Cluster) bool {
-	return slices.ContainsFunc(q.listenersInUse(running), func(listener *pods.ClientListener) bool { return belongsTo(listener, cluster) })
-}
-
-// keepCluster drops the listeners and KafkaUsers of other Kafka clusters.
-func keepCluster(inv *inventory.Inventory, cluster *live.Cluster) {
-	inv.Listeners = slices.DeleteFunc(inv.Listeners, func(listener pods.ClientListener) bool { return !belongsTo(&listener, cluster) })
-	inv.Grants = slices.DeleteFunc(inv.Grants, func(grant inventory.Source) bool { return !cluster.Matches(grant.Cluster.Name) })
-}
-
-func belongsTo(listener *pods.ClientListener, cluster *live.Cluster) bool {
-	return listener.Brokers.Namespace == cluster.Namespace && (cluster.Matches(listener.Cluster.Name) ||
-		slices.ContainsFunc(cluster.Brokers, func(broker *live.Broker) bool { return broker.Object == listener.Brokers }))
 }

@@ -15,17 +15,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
-// runningSupport returns the support that the pods of a Kafka cluster show.
-func runningSupport(cluster *live.Cluster) inventory.PartitionSupport {
-	all := make([]inventory.PartitionSupport, len(cluster.Brokers))
-	for i, broker := range cluster.Brokers {
-		config := features.OfProcess(broker.Process)
-		answer, why := config.HasPartitionACLs()
-		all[i] = inventory.SupportOf(answer, why, broker.Object)
-	}
-	return inventory.Common(all)
-}
-
 // brokerSupport corrects the support that manifests or pods show with a broker's own answer. A broker
 // reveals whether it sets the property, but not the value.
 func (r *aclOptions) brokerSupport(ctx context.Context, s *brokerSession, shown inventory.PartitionSupport) inventory.PartitionSupport {
@@ -33,7 +22,7 @@ func (r *aclOptions) brokerSupport(ctx context.Context, s *brokerSession, shown 
 		return r.PartitionACLs
 	}
 	if r.brokers.live {
-		shown = runningSupport(r.brokers.chosen)
+		shown = r.brokers.chosen.PartitionACLs()
 	}
 	switch set, err := s.Set(ctx, identity.PartitionACLsProperty); {
 	case err != nil && !shown.Known():
@@ -51,7 +40,7 @@ func (r *aclOptions) brokerSupport(ctx context.Context, s *brokerSession, shown 
 
 // setsPartitionACLs reports whether a pod's config explains why a running broker has the property.
 func setsPartitionACLs(cluster *live.Cluster) bool {
-	return slices.ContainsFunc(cluster.Brokers, func(broker *live.Broker) bool { return features.OfProcess(broker.Process).PartitionACLs.Set })
+	return slices.ContainsFunc(cluster.Pods, func(broker *live.Broker) bool { return features.OfProcess(broker.Process).PartitionACLs.Set })
 }
 
 // partitionACLsFlag adds --partition-acls, which takes precedence over what the brokers show.

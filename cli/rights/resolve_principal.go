@@ -99,9 +99,9 @@ func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name
 		if q.to.Host != "" && !slices.ContainsFunc(inv.EndpointsAt(topology.Origin{Namespace: namespace}, links.Address(q.to)), func(w inventory.Endpoint) bool { return w.Listener == listener }) {
 			continue
 		}
-		if listener.By == pods.KnownByMesh || listener.By == broker.AuthToken && q.IsChosen(inv, listener) {
+		if inventory.KnowsAccounts(listener) && q.IsChosen(inv, listener) {
 			named = append(named, listener)
-		} else {
+		} else if !inventory.KnowsAccounts(listener) {
 			other = listener
 		}
 	}
@@ -143,7 +143,7 @@ func (q *canIOptions) oneKind(inv *inventory.Inventory, listeners []*pods.Client
 	switch {
 	case len(kinds) == 1:
 		return listeners
-	case used[broker.AuthToken] && !used[pods.KnownByMesh] || !slices.ContainsFunc(kinds[pods.KnownByMesh], func(l *pods.ClientListener) bool { return q.IsChosen(inv, l) }):
+	case used[broker.AuthToken] && !used[pods.KnownByMesh]:
 		return kinds[broker.AuthToken]
 	case used[broker.AuthToken] || !used[pods.KnownByMesh]:
 		q.Warn(fmt.Errorf("the answer is for its mesh identity; with a token it is %s, so select that listener with --to", satoken.Principal(namespace, name)))

@@ -33,7 +33,7 @@ func (q *questionOptions) eachWorker(ctx context.Context, all *inventory.Set, re
 			q.Warn(fmt.Errorf("access through Kafka Connect is unknown: %w", err))
 			return
 		}
-		keepCluster(all.Inventory, q.brokers.chosen)
+		inv.Keep(q.brokers.chosen.Cluster)
 	}
 	for _, worker := range all.Inventory.Servers(ctx, restapi.Connector) {
 		allowed := q.workerMay(all.Inventory, worker, holders())

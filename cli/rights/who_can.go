@@ -16,7 +16,7 @@ import (
 )
 
 func whoCanCommand(a *app.App) *cobra.Command {
-	r := &questionOptions{aclOptions: aclOptions{App: a}, anyClient: true}
+	r := &questionOptions{aclOptions: aclOptions{App: a, Selection: inventory.Selection{Asks: true}}, anyClient: true}
 	var all bool
 	var output string
 	command := &cobra.Command{

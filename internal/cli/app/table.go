@@ -98,3 +98,14 @@ func columnWidths(rows [][]string, terminal int) (widths []int, fits bool) {
 
 // breakable adds a space after each comma so that lists can wrap.
 func breakable(cell string) string { return strings.ReplaceAll(cell, ",", ", ") }
+
+// Notes formats what follows an answer: its assumptions, and its fix. Both may be empty.
+func Notes(assumptions []string, fix string) (text string) {
+	if len(assumptions) > 0 {
+		text = "assuming:\n  - " + strings.Join(assumptions, "\n  - ") + "\n"
+	}
+	if fix != "" {
+		text += "fix: " + fix + "\n"
+	}
+	return text
+}

@@ -9,10 +9,10 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/workload"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
+	"github.com/sluice-dev/sluice/settings"
 )
 
 // Choice says which Kafka cluster the user means.
@@ -21,43 +21,37 @@ type Choice struct {
 	Name string
 	// Preferred, if set, and then Namespace decide among several clusters. They do not exclude the only
 	// one, because the namespace may be that of a client.
-	Preferred func(*Cluster) bool
+	Preferred func(*inventory.Cluster) bool
 	Namespace string
 }
 
 // Choose finds one Kafka cluster. It fails rather than guess.
-func Choose(ctx context.Context, config *rest.Config, recogniser workload.Recogniser, choice Choice) (*Cluster, error) {
-	namespace, _, qualified := strings.Cut(choice.Name, "/")
-	if !qualified {
-		namespace = ""
-	}
-	all, err := Find(ctx, config, recogniser, namespace)
-	if err != nil && isForbidden(err) && !qualified {
+func Choose(ctx context.Context, config *rest.Config, s settings.Settings, choice Choice) (*Cluster, error) {
+	namespace := inventory.ParseCluster(choice.Name).Namespace
+	all, err := find(ctx, config, s, namespace)
+	if err != nil && isForbidden(err) && namespace == "" {
+		err = fmt.Errorf("%w; to search only one namespace, pass --cluster NAMESPACE/NAME", err)
 		if choice.Namespace != "" {
-			if all, _ = Find(ctx, config, recogniser, choice.Namespace); len(all) > 0 {
-				return choice.among(all)
+			if own, failed := find(ctx, config, s, choice.Namespace); failed == nil && len(own.Clusters) > 0 {
+				all, err = own, nil
 			}
 		}
-		err = fmt.Errorf("%w; to search only one namespace, pass --cluster NAMESPACE/NAME", err)
 	}
 	if err != nil {
 		return nil, ExplainForbidden(err)
 	}
-	return choice.among(all)
+	chosen, err := choice.among(all)
+	if err != nil {
+		return nil, err
+	}
+	return withPods(config, chosen), nil
 }
 
-func (choice Choice) among(all []*Cluster) (*Cluster, error) {
-	keep := func(clusters []*Cluster, fits func(*Cluster) bool) []*Cluster {
-		return slices.DeleteFunc(slices.Clone(clusters), func(c *Cluster) bool { return !fits(c) })
-	}
-	candidates := keep(all, func(c *Cluster) bool { return choice.Name == "" || c.Matches(choice.Name) })
-	if namespace, name, _ := strings.Cut(choice.Name, "/"); len(candidates) == 0 && namespace == name {
-		// By default, the Roles controller names a cluster after its namespace.
-		candidates = keep(all, func(c *Cluster) bool { return c.Namespace == namespace })
-	}
-	for _, fits := range []func(*Cluster) bool{choice.Preferred, func(c *Cluster) bool { return c.Namespace == choice.Namespace }} {
+func (choice Choice) among(inv *inventory.Inventory) (*inventory.Cluster, error) {
+	all, candidates := inv.Clusters, inv.Select(choice.Name)
+	for _, fits := range []func(*inventory.Cluster) bool{choice.Preferred, func(c *inventory.Cluster) bool { return c.Namespace == choice.Namespace }} {
 		if fits != nil && slices.ContainsFunc(candidates, fits) {
-			candidates = keep(candidates, fits)
+			candidates = slices.DeleteFunc(candidates, func(c *inventory.Cluster) bool { return !fits(c) })
 		}
 	}
 	switch {
@@ -74,30 +68,12 @@ func (choice Choice) among(all []*Cluster) (*Cluster, error) {
 	}
 }
 
-func names(clusters []*Cluster) string {
+func names(clusters []*inventory.Cluster) string {
 	all := make([]string, len(clusters))
 	for i, one := range clusters {
 		all[i] = one.String()
 	}
 	return strings.Join(all, ", ")
-}
-
-// Authorization merges the authorizer config of the brokers. What one of them allows counts as
-// allowed, because a client may reach any of them.
-func (c *Cluster) Authorization() pods.Authorization {
-	merged := pods.Authorization{Proxied: true}
-	for _, broker := range c.Brokers {
-		one := broker.Authorization
-		merged.SuperUsers, merged.Unseen = append(merged.SuperUsers, one.SuperUsers...), append(merged.Unseen, one.Unseen...)
-		merged.AllowIfNone = merged.AllowIfNone || one.AllowIfNone
-		merged.Proxied = merged.Proxied && one.Proxied
-		if one.Undecided != nil {
-			merged.Undecided = fmt.Errorf("%s: %w", broker.Object, one.Undecided)
-		}
-	}
-	slices.Sort(merged.SuperUsers)
-	merged.SuperUsers = slices.Compact(merged.SuperUsers)
-	return merged
 }
 
 // Outdated returns the authorizer properties that a running broker sets although no pod's config
@@ -108,7 +84,7 @@ func (c *Cluster) Outdated(ctx context.Context, client *kafka.Client) []string {
 	// A client that may not read the broker's config has only the pods to go by.
 	set, _ := client.Set(ctx, kafka.SuperUsersProperty, kafka.AllowIfNoneProperty)
 	return slices.DeleteFunc(set, func(property string) bool {
-		return slices.ContainsFunc(c.Brokers, func(broker *Broker) bool {
+		return slices.ContainsFunc(c.Pods, func(broker *Broker) bool {
 			_, configured := broker.Process.Property(property)
 			return configured
 		})

@@ -95,7 +95,7 @@ func (b *Broker) administrator() (id identity.ID, principal string) {
 // Naming returns the function that gives a service account's principal on these brokers, or nil if
 // they have no mesh identity or their config does not show it.
 func (c *Cluster) Naming() func(namespace, name string) string {
-	for _, broker := range c.Brokers {
+	for _, broker := range c.Pods {
 		form, set := broker.Process.Property(identity.NameProperty)
 		domain := broker.self().TrustDomain
 		ambiguous := broker.text(selfProperty) == "" && strings.Contains(broker.text(identity.TrustDomainsProperty), ",")

@@ -11,10 +11,13 @@ import (
 	"github.com/twmb/franz-go/pkg/sasl/plain"
 	"k8s.io/client-go/rest"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document/documenttest"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/kafka/kafkatest"
+	"github.com/sluice-dev/sluice/internal/system"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
+	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -36,17 +39,25 @@ spec:
   subdomain: headless
   containers: [{name: kafka, image: "apache/kafka:4.1.0", env: [%[4]s]}]
 `, namespace, name, labels, env.String()))
-	pod := workload.By(catalogue.BuiltIn()).Recognise(t.Context(), root, namespace, surroundings.None{})
-	return (&Finder{state: surroundings.None{}}).brokerIn(t.Context(), pod)
+	return withPods(nil, inventoryOf(t, &Broker{Workload: &workload.Workload{Root: root}}).Clusters[0]).Pods[0]
+}
+
+func inventoryOf(t *testing.T, brokers ...*Broker) *inventory.Inventory {
+	t.Helper()
+	running := system.Live{Settings: settings.Default(), State: surroundings.None{}}
+	for _, one := range brokers {
+		running.Pods = append(running.Pods, pipeline.Request{Root: one.Root, SkipMutators: true})
+	}
+	return system.Load(running.OnlyPods()).Inventory(t.Context())
 }
 
 func TestChoosingACluster(t *testing.T) {
 	const shared, local = "controller.quorum.voters=1@controller:9093", "controller.quorum.voters=1@localhost:9093"
-	all := group(nil, []*Broker{
+	all := inventoryOf(t,
 		brokerPod(t, "events/hot", "", shared), brokerPod(t, "events/cold", "", shared), brokerPod(t, "logs/hot", "", shared),
 		brokerPod(t, "test/one", "", local), brokerPod(t, "test/two", "", local),
-	})
-	inTest := func(c *Cluster) bool { return c.Namespace == "test" }
+	)
+	inTest := func(c *inventory.Cluster) bool { return c.Namespace == "test" }
 	for _, test := range []struct {
 		choice Choice
 		want   string
@@ -141,7 +152,7 @@ func TestAdministratorIsASuperUser(t *testing.T) {
 		if id, principal := b.administrator(); id.String() != test.id || principal != "User:"+test.principal {
 			t.Errorf("%q: %s as %s", test.properties, id, principal)
 		}
-		if got := (&Cluster{Brokers: []*Broker{b}}).Naming()("ops", "admin"); got != "User:"+admin && got != "User:"+test.principal {
+		if got := (&Cluster{Pods: []*Broker{b}}).Naming()("ops", "admin"); got != "User:"+admin && got != "User:"+test.principal {
 			t.Errorf("%q: an account is named %s", test.properties, got)
 		}
 	}
@@ -184,7 +195,7 @@ func TestPropertiesThatOnlyTheRunningBrokerSetsAreOutdated(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer client.Close()
-	cluster := &Cluster{Brokers: []*Broker{brokerPod(t, "events/kafka", "", "super.users=User:admin")}}
+	cluster := &Cluster{Pods: []*Broker{brokerPod(t, "events/kafka", "", "super.users=User:admin")}}
 	if got := cluster.Outdated(t.Context(), client); len(got) != 1 || got[0] != kafka.AllowIfNoneProperty {
 		t.Errorf("got %q", got)
 	}

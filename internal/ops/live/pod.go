@@ -14,19 +14,21 @@ import (
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // ConnectPod prepares a client for one pod: its broker or, if it has none, its controller.
 func (f *Finder) ConnectPod(ctx context.Context, pod *workload.Workload, security kafka.Options, wanted string) (*Connection, error) {
-	node := f.brokerIn(ctx, pod)
-	if node == nil {
-		node = &Broker{Workload: pod, Process: nodeidentity.KafkaProcess(pod), Authorization: &pods.Authorization{}}
+	node := &Broker{Workload: pod, Process: pipeline.BrokerOf(pod)}
+	if _, node.Authorization = pods.Doors(ctx, pod, f.state); node.Authorization == nil {
+		node.Process, node.Authorization = nodeidentity.KafkaProcess(pod), &pods.Authorization{}
 		node.Authorization.SuperUsers = broker.Of(node.Process).SuperUsers()
 		wanted = "" // it names a listener of the brokers
 	}
-	cluster := &Cluster{Namespace: pod.Object.Namespace, Names: []string{workload.OwnerOf(pod.Root).Name}, Brokers: []*Broker{node}, config: f.config}
-	return cluster.Connect(ctx, security, wanted)
+	named := &inventory.Cluster{Namespace: pod.Object.Namespace, Names: []string{workload.OwnerOf(pod.Root).Name}}
+	return (&Cluster{Cluster: named, Pods: []*Broker{node}, config: f.config}).Connect(ctx, security, wanted)
 }
 
 // maxStatusSize bounds ZooKeeper's answer to srvr, which has about ten lines.

@@ -15,7 +15,7 @@ import (
 // HasUserOperator reports whether Strimzi runs the cluster, with a User Operator that manages ACLs.
 // For that it gets the Kafka resource.
 func (c *Cluster) HasUserOperator(ctx context.Context) (bool, error) {
-	parent := operator.ParentOf(c.Brokers[0].Root)
+	parent := operator.ParentOf(c.Pods[0].Root)
 	if !parent.MayManageACLs {
 		return false, nil
 	}

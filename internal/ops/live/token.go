@@ -18,7 +18,7 @@ import (
 // Identity returns the kinds of listener on which the brokers know service accounts.
 func (c *Cluster) Identity() satoken.Identity {
 	mayUseMesh := func(b *Broker) bool { return b.hasIdentity() || !broker.Of(b.Process).ListenersKnown() }
-	return satoken.IdentityOf(slices.ContainsFunc(c.Brokers, mayUseMesh), slices.ContainsFunc(c.Brokers, func(b *Broker) bool {
+	return satoken.IdentityOf(slices.ContainsFunc(c.Pods, mayUseMesh), slices.ContainsFunc(c.Pods, func(b *Broker) bool {
 		return slices.ContainsFunc(b.listeners(), func(l listener) bool { return l.tokens != nil })
 	}))
 }

@@ -47,7 +47,7 @@ func (n *Network) addControllers(ctx context.Context) {
 			continue
 		}
 		for _, cluster := range config.Clusters {
-			link := controllerLink{from: member, addresses: n.bootstrapAddresses(ctx, member, cluster.Bootstrap)}
+			link := controllerLink{from: member, addresses: n.bootstrapAddresses(ctx, member, &cluster)}
 			if cluster.Bootstrap == "" {
 				link.addresses, _ = n.brokerAddresses(ctx, cluster.Namespace, config.IdentityPorts)
 			}
@@ -76,12 +76,14 @@ func (n *Network) dialBest(ctx context.Context, link *controllerLink) {
 	}
 }
 
-// bootstrapAddresses returns the addresses in a list that lead to visible brokers. The others may
-// belong to a cluster that is not deployed yet.
-func (n *Network) bootstrapAddresses(ctx context.Context, from *Member, list string) (all []links.Address) {
-	parsed, _ := clientconfig.Parse(list, clientconfig.KafkaPort)
+// bootstrapAddresses returns the addresses of a cluster that lead to visible brokers, or that are certain to
+// fail although its namespace has some. The others may belong to a cluster that is not deployed yet.
+func (n *Network) bootstrapAddresses(ctx context.Context, from *Member, cluster *rolesconfig.Cluster) (all []links.Address) {
+	deployed := slices.ContainsFunc(n.servers, func(server *links.Server) bool { return server.Broker && server.Object.Namespace == cluster.Namespace })
+	parsed, _ := clientconfig.Parse(cluster.Bootstrap, clientconfig.KafkaPort)
 	for _, to := range parsed {
-		if server := n.follow(ctx, n.tracer, from, links.Address(to)).Server; server != nil && len(server.Ports) > 0 {
+		from.client.SetUsage(links.Address(to), links.Usage{Protocol: links.Kafka})
+		if c := n.follow(ctx, n.tracer, from, links.Address(to)); c.Server != nil && len(c.Server.Ports) > 0 || deployed && c.Answer == mesh.No {
 			all = append(all, links.Address(to))
 		}
 	}

@@ -1,89 +1,125 @@
 package inventory
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
-// This file relates the Roles controller's names for Kafka clusters, which labels use, to brokers.
+// controller is a workload that runs the Roles controller.
+type controller struct {
+	object verdict.Object
+	origin topology.Origin
+	// config is nil if its file is not in the input. stopped is why it writes nothing, or nil.
+	config  *rolesconfig.Config
+	stopped error
+}
 
-func (s *RoleSource) manage(cluster rolesconfig.Cluster) {
-	if !slices.Contains(s.Managed, cluster) {
-		s.Managed = append(s.Managed, cluster)
+// readController returns nil unless a workload runs the Roles controller.
+func readController(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, live bool) *controller {
+	text, runs := rolesconfig.FileOf(ctx, state, w.Pod, w.Object.Namespace)
+	if !runs || w.Object.Kind == "ReplicaSet" { // an export lists those of earlier rollouts too
+		return nil
 	}
-	if !slices.Contains(s.KafkaNamespaces, cluster.Namespace) {
-		s.KafkaNamespaces = append(slices.Clone(s.KafkaNamespaces), cluster.Namespace)
+	c := &controller{object: w.Object, origin: topology.Origin{Namespace: w.Object.Namespace, Pod: w.Pod}}
+	if live {
+		c.object = workload.OwnerOf(w.Root)
+	}
+	var invalid error
+	c.config, invalid = rolesconfig.Read(text)
+	switch replicas, set := w.Root.At("spec", "replicas").Int(); {
+	case invalid != nil:
+		c.stopped = fmt.Errorf("the Roles controller does not start, because its config is invalid: %w", invalid)
+	case set && replicas == 0:
+		c.stopped = fmt.Errorf("the Roles controller has no pods; scale up %s", c.object)
+	case c.config != nil && c.config.Shadow:
+		c.stopped = errors.New("the Roles controller is in shadow mode, and writes no ACL; set rbacSync.shadow to false")
+	}
+	return c
+}
+
+// Entry is a Kafka cluster in a controller's config.
+type Entry struct {
+	rolesconfig.Cluster
+	// controller is nil if the entry is only known from a status.
+	controller *controller
+}
+
+// dials reports whether the bootstrap address suggests the brokers with that name.
+func (e *Entry) dials(name string) bool {
+	return strings.HasPrefix(e.Bootstrap, name+".") || operator.ParentAt(e.Bootstrap).Name == name
+}
+
+// manage adds an entry. Of two equal ones, that of a controller which writes counts.
+func (s *RoleSource) manage(entry *Entry) {
+	if at := slices.IndexFunc(s.Managed, func(other *Entry) bool { return other.Cluster == entry.Cluster }); at < 0 {
+		s.Managed = append(s.Managed, entry)
+	} else if earlier := s.Managed[at].controller; earlier != nil && (earlier.stopped != nil || earlier.object == entry.controller.object) {
+		s.Managed[at] = entry
+	}
+	if !slices.Contains(s.KafkaNamespaces, entry.Namespace) {
+		s.KafkaNamespaces = append(slices.Clone(s.KafkaNamespaces), entry.Namespace)
 	}
 }
 
-func (s *RoleSource) managedIn(namespace string) []rolesconfig.Cluster {
-	return slices.DeleteFunc(slices.Clone(s.Managed), func(one rolesconfig.Cluster) bool { return one.Namespace != namespace })
+func (s *RoleSource) managedIn(namespace string) []*Entry {
+	return slices.DeleteFunc(slices.Clone(s.Managed), func(one *Entry) bool { return one.Namespace != namespace })
 }
 
-// brokersOf returns the brokers that the controller writes to for a cluster.
-func (inv *Inventory) brokersOf(cluster rolesconfig.Cluster) (all []*BrokerConfig) {
-	if cluster.Bootstrap == "" {
-		return slices.DeleteFunc(slices.Clone(inv.Brokers), func(one *BrokerConfig) bool { return one.Cluster.Namespace != cluster.Namespace })
+// endpointsOf returns where the controller finds the brokers of an entry.
+func (inv *Inventory) endpointsOf(e *Entry) (all []Endpoint) {
+	from := topology.Origin{Namespace: e.Namespace}
+	if e.controller != nil {
+		from = e.controller.origin
 	}
-	addresses, _ := clientconfig.Parse(cluster.Bootstrap, 0)
-	for _, at := range addresses {
-		all = append(all, inv.BrokersAt(inv.EndpointsAt(topology.Origin{Namespace: cluster.Namespace}, links.Address{Host: at.Host, Port: at.Port}))...)
+	addresses, _ := clientconfig.Parse(e.Bootstrap, clientconfig.KafkaPort)
+	for _, to := range addresses {
+		all = append(all, inv.EndpointsAt(from, links.Address(to))...)
+	}
+	for i := range inv.Listeners {
+		listener := &inv.Listeners[i]
+		for _, at := range listener.Addresses {
+			if e.Bootstrap == "" && at.Namespace == e.Namespace && (e.controller == nil || slices.Contains(e.controller.config.IdentityPorts, listener.Port)) {
+				all = append(all, Endpoint{To: at, Listener: listener, Written: links.Address{Host: at.Service + "." + at.Namespace + ".svc", Port: at.Port}})
+			}
+		}
 	}
 	return all
 }
 
-// calledByController returns the brokers if --cluster is not their own name but the controller's for them,
-// which by default is that of their namespace.
-func (sel *Selection) calledByController(inv *Inventory) (names []pods.ClusterName) {
-	namespace, name, qualified := strings.Cut(sel.Cluster, "/")
-	if !qualified || slices.ContainsFunc(inv.Brokers, func(one *BrokerConfig) bool { return sel.MatchesCluster(one.Cluster) }) ||
-		slices.ContainsFunc(inv.Grants, func(one Source) bool { return sel.MatchesCluster(one.Cluster) }) {
+// bestConnection traces the controller's connections for an entry, of which it needs one. It returns nil for
+// a live cluster, whose policies are not read for this, and which keeps the ACLs that it has.
+func (inv *Inventory) bestConnection(e *Entry) (best *links.Connection) {
+	if inv.Roles.Live {
 		return nil
 	}
-	managed := inv.Roles.managedIn(namespace)
-	if len(managed) == 0 {
-		managed = []rolesconfig.Cluster{{Namespace: namespace, Name: namespace}}
+	var addresses []links.Address
+	parsed, _ := clientconfig.Parse(e.Bootstrap, clientconfig.KafkaPort)
+	for _, to := range parsed {
+		addresses = append(addresses, links.Address(to))
 	}
-	for _, cluster := range managed {
-		// If the brokers are hidden, only their Service shows their own name.
-		if cluster.Name != name && (inv.Limited == nil || !strings.HasPrefix(cluster.Bootstrap, name+".") && operator.ParentAt(cluster.Bootstrap).Name != name) {
-			continue
-		}
-		for _, one := range inv.brokersOf(cluster) {
-			names = append(names, one.Cluster)
+	if e.Bootstrap == "" {
+		for _, to := range inv.endpointsOf(e) {
+			addresses = append(addresses, to.Written)
 		}
 	}
-	return names
-}
-
-// labelValue returns the value of the cluster label for the chosen Kafka cluster. name is that in --cluster.
-func (sel *Selection) labelValue(inv *Inventory, namespace, name string) string {
-	_, chosen := sel.Clusters(inv)
-	managed := inv.Roles.managedIn(namespace)
-	if slices.ContainsFunc(managed, func(one rolesconfig.Cluster) bool { return one.Name == name }) {
-		return name
+	for _, to := range addresses {
+		for _, one := range inv.Connect(e.controller.object, to) {
+			if best == nil || links.Compare(one.Answer, best.Answer) > 0 {
+				best = one
+			}
+		}
 	}
-	if len(managed) > 1 {
-		managed = slices.DeleteFunc(managed, func(one rolesconfig.Cluster) bool {
-			return !slices.ContainsFunc(inv.brokersOf(one), func(brokers *BrokerConfig) bool { return slices.Contains(chosen, brokers) })
-		})
-	}
-	if len(managed) == 1 {
-		return managed[0].Name
-	}
-	// The client's address has chosen the cluster, and the labels use the brokers' own names.
-	isBrokers := func(label string) bool {
-		return slices.ContainsFunc(inv.Brokers, func(one *BrokerConfig) bool { return one.Cluster.Name == label })
-	}
-	if labels := inv.Roles.Clusters(); name == "" && len(sel.reached) == 1 && len(labels) > 0 && !slices.ContainsFunc(labels, func(label string) bool { return !isBrokers(label) }) {
-		return sel.reached[0].Name
-	}
-	return name
+	return best
 }

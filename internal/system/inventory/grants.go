@@ -1,8 +1,6 @@
 package inventory
 
 import (
-	"strings"
-
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -26,8 +24,8 @@ func (sel *Selection) Grants(all *Set) (grants []aclusage.Grant) {
 // Either is empty if it is unknown.
 func (sel *Selection) Locate(all *Set) (namespace, name string) {
 	if names, _ := sel.Clusters(all.Inventory); len(names) == 1 {
-		if namespace, name, qualified := strings.Cut(names[0], "/"); qualified {
-			return namespace, name
+		if named := ParseCluster(names[0]); named.Namespace != "" {
+			return named.Namespace, named.Name
 		}
 		name = names[0]
 	}

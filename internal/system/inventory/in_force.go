@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/objects"
@@ -281,10 +280,8 @@ func (sel *Selection) members(all *Set, chosen pods.ClusterName, brokers []*Brok
 // flagTarget returns what --cluster selects among the objects that name no cluster resource. It is
 // zero if none of them fits.
 func (sel *Selection) flagTarget(inv *Inventory) aclsource.Target {
-	namespace, name, qualified := strings.Cut(sel.Cluster, "/")
-	if !qualified {
-		namespace, name = "", sel.Cluster
-	}
+	named := ParseCluster(sel.Cluster)
+	namespace, name, qualified := named.Namespace, named.Name, named.Namespace != ""
 	var found aclsource.Target
 	for _, grant := range inv.Grants {
 		switch target := grant.Conditions.Target; {

@@ -20,8 +20,10 @@ import (
 type Inventory struct {
 	// Clients come from the inputs, Others from the context files.
 	Clients, Others []*links.Client
-	Listeners       []pods.ClientListener
+	// Clusters divides Brokers.
+	Clusters        []*Cluster
 	Brokers         []*BrokerConfig
+	Listeners       []pods.ClientListener
 	Grants          []Source
 	OperatorClients []OperatorClient
 	Roles           RoleSource
@@ -39,6 +41,8 @@ type Inventory struct {
 	// authorizer setting.
 	configMaps []Origin
 	deciding   []string
+	// trustDomain is the mesh's, or empty if that is unknown.
+	trustDomain string
 	// namespaces and accounts are what See has recorded.
 	namespaces map[string]bool
 	accounts   []verdict.Object
@@ -88,6 +92,8 @@ type BrokerConfig struct {
 	// Workload and Process run them. Both are nil for an operator's resource.
 	Workload *workload.Workload
 	Process  *workload.Process
+	// Pods names the running pods that they stand for.
+	Pods []string
 	// node locates them in their Kafka cluster, and may be nil.
 	node *topology.Node
 }

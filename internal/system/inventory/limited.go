@@ -40,7 +40,7 @@ func (inv *Inventory) limit(limited *Limits) {
 	for i := range limited.Status.Clusters {
 		c := &limited.Status.Clusters[i]
 		if !knowsController {
-			inv.Roles.manage(rolesconfig.Cluster{Name: c.Name, Namespace: c.Namespace, Bootstrap: strings.Join(c.Addresses, ","), Identity: c.Identity})
+			inv.Roles.manage(&Entry{Cluster: rolesconfig.Cluster{Name: c.Name, Namespace: c.Namespace, Bootstrap: strings.Join(c.Addresses, ","), Identity: c.Identity}})
 		}
 		if !slices.ContainsFunc(visible, func(one *BrokerConfig) bool { return one.Cluster.Namespace == c.Namespace }) {
 			inv.addReported(c)

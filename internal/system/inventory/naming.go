@@ -34,22 +34,21 @@ func (sel *Selection) OfferedIdentity(inv *Inventory, namespace string) satoken.
 
 // identity returns the value of --identity, or else that in the controller's config, or else the offered
 // one. inferred is true for the last.
-func (sel *Selection) identity(inv *Inventory, target kafkaroles.Target) (names satoken.Identity, inferred bool) {
-	managed := inv.Roles.managedIn(target.Namespace)
-	switch at := slices.IndexFunc(managed, func(one rolesconfig.Cluster) bool { return one.Name == target.Name }); {
+func (sel *Selection) identity(all *Set, namespace string) (names satoken.Identity, inferred bool) {
+	switch entry := all.Management.entry; {
 	case sel.Identity != "":
 		return sel.Identity, false
-	case at >= 0:
-		return managed[at].Identity, false
+	case entry != nil && entry.Namespace == namespace:
+		return entry.Identity, false
 	default:
-		return sel.OfferedIdentity(inv, target.Namespace), true
+		return sel.OfferedIdentity(all.Inventory, namespace), true
 	}
 }
 
 // noteIdentity sets Set.WithoutTokens, or warns if the controller leaves out the tokens that the brokers accept.
 func (sel *Selection) noteIdentity(all *Set, target kafkaroles.Target, declared []access.Binding) {
 	inv := all.Inventory
-	names, inferred := sel.identity(inv, target)
+	names, inferred := sel.identity(all, target.Namespace)
 	if offered := sel.OfferedIdentity(inv, target.Namespace); sel.Identity == "" && offered.HasTokens() && !names.HasTokens() {
 		sel.Notify(fmt.Errorf("the brokers accept service account tokens, but the controller grants only to mesh identities; to change that, set identity: %s in rbacSync.clusters", offered))
 	}
@@ -68,16 +67,16 @@ func (sel *Selection) noteIdentity(all *Set, target kafkaroles.Target, declared 
 }
 
 // AccountNaming returns the function that gives a service account's principal under mesh identity, on the
-// brokers of a namespace. Their config takes precedence over the default, and --trust-domain over both.
+// chosen brokers of a namespace. Their config takes precedence over the default, and --trust-domain over both.
 func (sel *Selection) AccountNaming(all *Set, kafkaNamespace string) (func(namespace, name string) string, error) {
 	naming := sel.BrokersNaming
 	for i := range all.Inventory.Listeners {
 		listener := &all.Inventory.Listeners[i]
-		if listener.By != pods.KnownByMesh || listener.Brokers.Namespace != kafkaNamespace || sel.BrokersNaming != nil {
+		if listener.By != pods.KnownByMesh || listener.Brokers.Namespace != kafkaNamespace || sel.BrokersNaming != nil || !sel.IsChosen(all.Inventory, listener) {
 			continue
 		}
 		if naming != nil && naming("a", "b") != all.Inventory.Naming(listener)("a", "b") && sel.TrustDomain == "" {
-			return nil, fmt.Errorf("the brokers in namespace %s differ in their trust domain or %s; pass the manifests of one Kafka cluster", kafkaNamespace, identity.NameProperty)
+			return nil, fmt.Errorf("the brokers in namespace %s differ in their trust domain or %s; select one with --cluster", kafkaNamespace, identity.NameProperty)
 		}
 		naming = all.Inventory.Naming(listener)
 	}

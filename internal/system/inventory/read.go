@@ -11,7 +11,6 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
-	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
@@ -45,7 +44,7 @@ type reading struct {
 	roles          kafkaroles.Objects
 	listeners      []pods.ClientListener
 	brokers        *BrokerConfig
-	controller     *rolesconfig.Config
+	controller     *controller
 	// runsUserOperator is true for a standalone User Operator. settings is as in Inventory.
 	runsUserOperator bool
 	settings         []string
@@ -70,6 +69,10 @@ func Read(ctx context.Context, in *Input) *Inventory {
 	}
 	inv.dropDuplicateListeners()
 	inv.placeUsers()
+	inv.Clusters, inv.trustDomain = assemble(inv.Brokers), in.Pipeline.State().Mesh(ctx).TrustDomain
+	for _, c := range inv.Clusters {
+		c.Management = inv.managementOf(c)
+	}
 	return inv
 }
 
@@ -88,8 +91,7 @@ func (in *Input) read(ctx context.Context, object *pipeline.Request, own bool) *
 		r.client = p.Client(ctx, *object)
 	}
 	if w := workload.Outline(root, object.Namespace); w != nil {
-		text, _ := rolesconfig.FileOf(ctx, p.State(), w.Pod, r.namespace)
-		r.controller, _ = rolesconfig.Read(text)
+		r.controller = readController(ctx, w, p.State(), in.Live)
 		r.runsUserOperator = len(workload.Commands(root, "user_operator_run.sh")) > 0
 	}
 	var authorization *pods.Authorization
@@ -106,6 +108,9 @@ func readBrokers(ctx context.Context, p *pipeline.Pipeline, object *pipeline.Req
 	b := &BrokerConfig{
 		Authorization: authorization, Origin: from, Partitions: SupportOf(answer, why, authorization.Brokers),
 		Version: catalogue.VersionNumber(object.Root.At("spec", "kafka", "version").Text()), Workload: p.Recognize(ctx, object.Root, object.Namespace),
+	}
+	for i := range object.Replicas {
+		b.Pods = append(b.Pods, object.Replicas[i].Name)
 	}
 	if b.Process = pipeline.BrokerOf(b.Workload); b.Process != nil {
 		b.Version, b.node = b.Process.VersionNumber(), topology.NodeOf(ctx, b.Workload, p.State())
@@ -131,9 +136,11 @@ func (inv *Inventory) add(r *reading) {
 	if r.brokers != nil {
 		inv.Brokers = append(inv.Brokers, r.brokers)
 	}
-	if r.controller != nil {
-		for _, entry := range r.controller.Clusters {
-			inv.Roles.manage(entry)
+	if r.controller != nil && r.controller.config == nil {
+		inv.Roles.configUnread = true
+	} else if r.controller != nil {
+		for _, entry := range r.controller.config.Clusters {
+			inv.Roles.manage(&Entry{entry, r.controller})
 		}
 	}
 	if r.err != nil {

@@ -13,6 +13,11 @@ import (
 // Remedy returns instructions for granting the requirements, in the form in which the principal's
 // ACLs are defined. roles is nil unless Roles are in use.
 func (set *Set) Remedy(index *access.Index, who access.Requester, request access.Request, roles *RolePlace) string {
+	var out strings.Builder
+	if set.unwritten != nil && set.UserOf(who.Principal) == nil { // no Role helps before that is settled
+		out.WriteString(set.Management.Why.Error() + "\n")
+		index = set.IndexOf(slices.Concat(set.Bindings, set.unwritten)).WithPartitionACLs()
+	}
 	add, remove := index.Fix(who, request)
 	var steps, lines []string
 	for _, b := range remove {
@@ -27,7 +32,6 @@ func (set *Set) Remedy(index *access.Index, who access.Requester, request access
 		}
 		steps, lines = set.step(steps, lines, b, "add", "add", func(o *objects.ACLSource) bool { return o.Principal == who.Principal })
 	}
-	var out strings.Builder
 	for i, step := range steps {
 		if i == 0 || steps[i-1] != step {
 			out.WriteString(step + "\n")

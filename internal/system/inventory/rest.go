@@ -47,7 +47,7 @@ func (sel *Selection) Owns(inv *Inventory, server *restserver.Server) bool {
 // a policy may rest on no assumption.
 func RolesOn(inv *Inventory, cluster string, server *restserver.Server, api *restapi.API, stored *restapi.Policy) (*kafkaroles.RESTResult, error) {
 	all, sel := &Set{Inventory: inv}, &Selection{Cluster: cluster, ChangesACLs: true, Notify: func(error) {}}
-	if sel.reached = sel.calledByController(inv); cluster == "" {
+	if sel.reached = inv.calledByController(cluster); cluster == "" {
 		sel.reached = inv.ClusterOf([]*links.Client{server.Client}, links.Address{})
 	}
 	usesKafka := slices.ContainsFunc(server.Dials, func(to links.Address) bool { return server.UsageOf(to).Protocol == links.Kafka })

@@ -11,7 +11,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
-	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -37,8 +36,8 @@ func (sel *Selection) UsesRoles(all *Set) bool {
 	}) {
 		return true
 	}
-	namespace, _, qualified := strings.Cut(sel.Cluster, "/")
-	if !qualified {
+	namespace := ParseCluster(sel.Cluster).Namespace
+	if namespace == "" {
 		namespace, _ = sel.quiet().kafkaNamespace(all) // empty if unknown
 	}
 	return slices.Contains(all.Inventory.Roles.KafkaNamespaces, namespace)
@@ -114,7 +113,9 @@ func (sel *Selection) label(all *Set, p *RolePlace, brokers []*BrokerConfig, nam
 	switch {
 	case sel.ClusterLabel != "":
 		p.Cluster = sel.ClusterLabel
-	case len(managed) > 0 && !slices.ContainsFunc(managed, func(one rolesconfig.Cluster) bool { return one.Name == p.target.Name }):
+	case len(managed) > 0 && all.Management.Answer == mesh.No && all.Management.entry == nil:
+		p.Cluster = name // it must not count on the clusters that the controller does manage
+	case len(managed) > 0 && !slices.ContainsFunc(managed, func(one *Entry) bool { return one.Name == p.target.Name }):
 		return fmt.Errorf("the controller manages several Kafka clusters in namespace %s; select one with --cluster %[1]s/NAME, where NAME is as in rbacSync.clusters", home)
 	case len(managed) > 0:
 		if len(managed) > 1 || delegated || p.Namespace != home && len(inv.Roles.Managed) > 1 {
@@ -182,8 +183,8 @@ func (sel *Selection) CheckGrant(all *Set, p *RolePlace, request access.Request)
 	}
 	if source.Live && all.Inventory.Limited == nil && len(source.Managed) == 0 && !slices.Contains(source.KafkaNamespaces, p.target.Namespace) {
 		doubts = append(doubts, fmt.Errorf("found no Roles controller for namespace %s; install it with sluice install --set rbacSync.enabled=true, or use sluice acl apply", p.target.Namespace))
-	} else if len(source.Managed) > 0 && len(source.managedIn(p.target.Namespace)) == 0 {
-		doubts = append(doubts, fmt.Errorf("the Roles controller manages no Kafka cluster in namespace %s; add it to rbacSync.clusters", p.target.Namespace))
+	} else if all.Management.Why != nil {
+		doubts = append(doubts, all.Management.Why)
 	}
 	return doubts, nil
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
-	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
+	"github.com/sluice-dev/sluice/mesh"
 )
 
 // RoleSource holds the Roles and RoleBindings of an inventory.
@@ -18,7 +18,9 @@ type RoleSource struct {
 	// KafkaNamespaces lists the Kafka namespaces of the controller, according to the settings.
 	KafkaNamespaces []string
 	// Managed lists the Kafka clusters in the controller's config, if that is in the input.
-	Managed []rolesconfig.Cluster
+	Managed []*Entry
+	// configUnread is true if it has a controller without its config.
+	configUnread bool
 	// Live is true if the objects come from the Kubernetes cluster. Unread is set if that failed.
 	Live   bool
 	Unread []error
@@ -61,7 +63,7 @@ func (sel *Selection) addDeclared(all *Set) error {
 			case problem.IsRequest(), problem.Reason == kafkaroles.ImpossibleName, problem.Reason == kafkaroles.NotDelegated && sel.mayBeOtherCluster(source, target):
 				sel.caution(all, problem)
 			// The controller reports a faulty Role and applies the others.
-			case problem.Reason == kafkaroles.NotDelegated, source.Live && !result.DeniesUnknown:
+			case problem.Reason == kafkaroles.NotDelegated, (source.Live || problem.Reason == kafkaroles.UnknownCluster || problem.Reason == kafkaroles.AllowInAnnotation) && !result.DeniesUnknown:
 				all.Doubts = append(all.Doubts, problem)
 			default:
 				problems = append(problems, problem)
@@ -88,8 +90,42 @@ func (sel *Selection) addDeclared(all *Set) error {
 	if source.Live && len(declared) > 0 {
 		all.Doubts = append(all.Doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
 	}
-	all.Bindings = append(all.Bindings, sel.sparedByStrimzi(all, declared)...)
+	sel.addWritten(all, target, sel.sparedByStrimzi(all, declared))
 	return joinDistinct(problems)
+}
+
+// addWritten adds the ACLs of Roles. A question only counts them if they reach the Kafka cluster.
+func (sel *Selection) addWritten(all *Set, target kafkaroles.Target, declared []access.Binding) {
+	m, source := &all.Management, &all.Inventory.Roles
+	if m.Why == nil || !sel.Asks || len(declared) == 0 {
+		all.ofRoles, all.Bindings = [2]int{len(all.Bindings), len(all.Bindings) + len(declared)}, append(all.Bindings, declared...)
+		return
+	}
+	if all.unwritten = declared; m.naming != nil {
+		target.Account, target.Also = m.entry.Identity.Naming(m.naming)
+		declared = source.Resolve(target).ACLs()
+	}
+	// A running cluster may have the ACLs from earlier, and sluice acl apply may have written a Deny.
+	if m.Answer == mesh.No && (!source.Live || !sel.Weighs) {
+		all.Doubts = append(all.Doubts, fmt.Errorf("the Roles grant nothing, because %w", m.Why))
+		declared = slices.DeleteFunc(slices.Clone(declared), func(b access.Binding) bool { return !b.Deny })
+	} else if !sel.Weighs || m.naming != nil {
+		all.Doubts = append(all.Doubts, m.Why)
+	}
+	if sel.Weighs {
+		all.Uncertain = append(all.Uncertain, aclsource.Uncertain{ACLs: declared, Why: m.Why})
+	} else {
+		all.Bindings = append(all.Bindings, declared...)
+	}
+}
+
+// Assumptions returns what a yes takes for granted about Roles. allows reports whether an index gives that yes.
+func (set *Set) Assumptions(allows func(*access.Index) bool) []string {
+	from, to := set.ofRoles[0], set.ofRoles[1]
+	if set.Management.Assumption == "" || from == to || allows(set.IndexOf(slices.Concat(set.Bindings[:from], set.Bindings[to:]))) {
+		return nil
+	}
+	return []string{set.Management.Assumption}
 }
 
 // doubtDelegation makes the ACLs of teams uncertain if the files have nothing from Kafka's namespace, where
@@ -185,55 +221,4 @@ func (sel *Selection) checkClusterLabels(all *Set, target kafkaroles.Target) err
 		all.Doubts = append(all.Doubts, fmt.Errorf("left out the objects whose label %s is not %s (%s)", kafkaroles.ClusterLabel, target.Name, Abbreviate(names)))
 	}
 	return nil
-}
-
-// roleTarget determines Kafka's namespace and the principals of service accounts.
-func (sel *Selection) roleTarget(all *Set) (target kafkaroles.Target, err error) {
-	source := &all.Inventory.Roles
-	// The controller rejects what files may contain.
-	target.ListedAllows = !source.Live
-	var named bool
-	if target.Namespace, target.Name, named = strings.Cut(sel.Cluster, "/"); !named {
-		target.Name = sel.Cluster
-		if target.Namespace, err = sel.kafkaNamespace(all); err != nil {
-			return target, err
-		}
-	}
-	target.Name = sel.labelValue(all.Inventory, target.Namespace, target.Name)
-	byMesh, err := sel.AccountNaming(all, target.Namespace)
-	names, _ := sel.identity(all.Inventory, target)
-	target.Account, target.Also = names.Naming(byMesh)
-	return target, err
-}
-
-// kafkaNamespace returns the namespace whose RoleBindings may grant anything, from the best evidence.
-func (sel *Selection) kafkaNamespace(all *Set) (string, error) {
-	source := &all.Inventory.Roles
-	var ofBrokers []string
-	_, brokers := sel.Clusters(all.Inventory)
-	for _, one := range brokers {
-		ofBrokers = append(ofBrokers, one.Cluster.Namespace)
-	}
-	slices.Sort(ofBrokers)
-	for _, candidates := range [][]string{{sel.BrokersNamespace}, slices.Compact(ofBrokers), source.KafkaNamespaces} {
-		if len(candidates) == 1 && candidates[0] != "" {
-			return candidates[0], nil
-		}
-	}
-	if all.Inventory.Limited != nil && source.Live { // a team's own Roles do not show where Kafka is
-		return "", nil
-	}
-	namespaces := source.Namespaces()
-	if delegating := source.DelegatingNamespaces(); len(delegating) == 1 {
-		namespaces = delegating
-	}
-	switch {
-	case len(namespaces) > 1:
-		return "", fmt.Errorf("found Roles with ACLs in several namespaces (%s); select one with --cluster NAMESPACE/NAME", strings.Join(namespaces, ", "))
-	case len(namespaces) == 0 || namespaces[0] == "":
-		return "", nil
-	default:
-		sel.caution(all, fmt.Errorf("assuming that Kafka runs in namespace %s, because Roles elsewhere count only for delegated names; set --cluster NAMESPACE/NAME", namespaces[0]))
-		return namespaces[0], nil
-	}
 }

@@ -20,7 +20,7 @@ func (sel *Selection) MatchesCluster(cluster pods.ClusterName) bool {
 	if len(sel.reached) > 0 {
 		return slices.Contains(sel.reached, cluster)
 	}
-	return sel.Cluster == "" || sel.Cluster == cluster.Name || sel.Cluster == cluster.String()
+	return isCalled(cluster, sel.Cluster)
 }
 
 // Choose selects one Kafka cluster and copies its ACLs and broker config into all.
@@ -34,8 +34,7 @@ func (sel *Selection) Choose(all *Set) error {
 	if sel.Cluster == "" && sel.ClientsCluster != nil {
 		sel.reached = sel.ClientsCluster(inv)
 	} else if sel.Cluster != "" {
-		sel.reached = nil // of another inventory
-		sel.reached = sel.calledByController(inv)
+		sel.reached = inv.calledByController(sel.Cluster)
 	}
 	clusters, brokers := sel.Clusters(inv)
 	if len(clusters) > 1 && sel.User != "" {
@@ -57,10 +56,7 @@ func (sel *Selection) Choose(all *Set) error {
 	}
 	var chosen pods.ClusterName
 	if len(clusters) == 1 {
-		chosen.Name = clusters[0]
-		if namespace, name, qualified := strings.Cut(clusters[0], "/"); qualified {
-			chosen = pods.ClusterName{Namespace: namespace, Name: name}
-		}
+		chosen = ParseCluster(clusters[0])
 	}
 	members, err := sel.members(all, chosen, brokers)
 	if err != nil {
@@ -79,6 +75,20 @@ func (sel *Selection) Choose(all *Set) error {
 	all.SetRanges(versions)
 	sel.SetSupport(all, brokers)
 	return errors.Join(problems...)
+}
+
+// calledByController returns the names of the brokers if --cluster selects them by the controller's name.
+func (inv *Inventory) calledByController(text string) (names []pods.ClusterName) {
+	for _, c := range inv.Select(text) {
+		for _, one := range c.Brokers {
+			names = append(names, one.Cluster)
+		}
+	}
+	isOwn := func(name pods.ClusterName) bool { return isCalled(name, text) }
+	if slices.ContainsFunc(names, isOwn) || slices.ContainsFunc(inv.Grants, func(one Source) bool { return isOwn(one.Cluster) }) {
+		return nil
+	}
+	return names
 }
 
 // namesClusters reports whether any object says which Kafka cluster it belongs to.
@@ -100,7 +110,7 @@ func (sel *Selection) chooseFor(inv *Inventory) {
 }
 
 // Clusters returns the names of the Kafka clusters that match --cluster, and their brokers. Brokers
-// without an operator count as one if they have the same namespace and authorizer config: that gives
+// without an operator count as one if they have the same namespace, authorizer config and rolesKey: that gives
 // the same answers, unless a pod writes ACLs to only some of them, which writesTo detects.
 func (sel *Selection) Clusters(inv *Inventory) (names []string, brokers []*BrokerConfig) {
 	for _, grant := range inv.Grants {
@@ -126,13 +136,29 @@ func (sel *Selection) Clusters(inv *Inventory) (names []string, brokers []*Broke
 		case !sel.MatchesCluster(one.Cluster):
 		case len(operated) == 0, hasResource && one.Own && !one.Operated:
 			brokers = append(brokers, one)
-			if key := fmt.Sprint(one.Cluster.Namespace, one.Config, one.Undecided); !alike[key] {
+			if key := fmt.Sprint(one.Cluster.Namespace, one.Config, one.Undecided, sel.rolesKey(inv, one)); !alike[key] {
 				alike[key] = true
 				names = append(names, one.Cluster.String())
 			}
 		}
 	}
 	return names, brokers
+}
+
+// rolesKey is equal for two sets of brokers on which a question counts the same Roles.
+func (sel *Selection) rolesKey(inv *Inventory, brokers *BrokerConfig) string {
+	c := inv.clusterWith(brokers)
+	switch {
+	case !sel.Asks || c == nil || len(inv.Roles.Roles) == 0:
+		return ""
+	case c.Management.entry == nil || c.Management.Why != nil:
+		return fmt.Sprint(c.Management.Answer, c.Management.entry)
+	}
+	entry := c.Management.entry.Cluster
+	if entry.Bootstrap = ""; len(inv.Roles.Clusters()) == 0 {
+		entry.Name = ""
+	}
+	return fmt.Sprint(entry, c.Management.Assumption != "")
 }
 
 // inputsMention reports whether an input, as opposed to a context file, refers to one of the

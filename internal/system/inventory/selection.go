@@ -26,6 +26,9 @@ type Selection struct {
 	// Weighs is true for a caller that calls Set.Settle. For the others, an ACL that may or may not be
 	// in force is an error.
 	Weighs bool
+	// Asks is true for a question about access, which counts Roles as the controller applies them. The other
+	// commands take them as declared.
+	Asks bool
 	// ACLsOnly ignores the brokers' config in the manifests.
 	ACLsOnly bool
 	// ChangesACLs is true for acl apply.

@@ -49,6 +49,11 @@ type Set struct {
 	// WithoutTokens is set if Bindings has the principals of tokens only because the brokers have such a
 	// listener. It returns Bindings as they would be without it, and the mesh identities that Roles name.
 	WithoutTokens func() (acls []access.Binding, accounts map[string]bool)
+	// Management is that of the Kafka cluster, once Roles are read. ofRoles is the range of their ACLs in
+	// Bindings, and unwritten has them instead if the controller may not write them.
+	Management Management
+	ofRoles    [2]int
+	unwritten  []access.Binding
 	// hasRoles is true if the input has Roles with ACLs.
 	hasRoles bool
 	// Declared is true if the set comes from manifests, and Described if they include the brokers.
