@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/ops/restart"
 	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -28,26 +29,24 @@ func (b *blockedSearch) checkModeChanges(ctx context.Context) (warnings map[verd
 	if len(b.changes) == 0 {
 		return warnings, nil
 	}
-	after, err := b.restarted(ctx)
+	cuts, err := b.cuts(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("checking the pods that change their mesh mode: %w", err)
 	}
 	var owners []verdict.Object
 	changes, peers, clients := map[verdict.Object]*modeChange{}, map[verdict.Object][]*graph.Connection{}, map[verdict.Object][]*graph.Connection{}
-	for _, member := range after.Members {
-		change, owner := b.changes[workload.Identify(member.In.Root)], workload.OwnerOf(member.In.Root)
+	for _, cut := range cuts {
+		change, owner := b.changes[workload.Identify(cut.Restarted.In.Root)], workload.OwnerOf(cut.Restarted.In.Root)
 		if change == nil {
 			continue
 		}
 		if changes[owner] == nil {
 			owners, changes[owner] = append(owners, owner), change
 		}
-		for _, cut := range after.DuringRestart(ctx, member) {
-			if cut.Rule != objects.OtherClient.Rule() || cut.From.Object == owner {
-				peers[owner] = append(peers[owner], cut)
-			} else {
-				clients[owner] = append(clients[owner], cut)
-			}
+		if cut.Rule != objects.OtherClient.Rule() || cut.Client == owner {
+			peers[owner] = append(peers[owner], cut.Connection)
+		} else {
+			clients[owner] = append(clients[owner], cut.Connection)
 		}
 	}
 	warnings = map[verdict.Object]string{}
@@ -69,8 +68,8 @@ func (b *blockedSearch) checkModeChanges(ctx context.Context) (warnings map[verd
 	return warnings, ctx.Err()
 }
 
-// restarted returns the network after the mode changes, with the present one as its origin.
-func (b *blockedSearch) restarted(ctx context.Context) (*graph.Network, error) {
+// cuts returns the connections that the mode changes cut, or may cut.
+func (b *blockedSearch) cuts(ctx context.Context) ([]graph.Change, error) {
 	// One pod of each group stands apart, so that a workload can be in two modes at once.
 	first := map[string]verdict.Object{}
 	loaded, err := b.cluster.load(ctx, b.settings, func(pod *document.Node) string {
@@ -85,23 +84,14 @@ func (b *blockedSearch) restarted(ctx context.Context) (*graph.Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	before, err := loaded.Network(ctx)
-	if err != nil {
-		return nil, err
-	}
-	source := loaded.Source
-	source.Objects = slices.Clone(source.Objects)
-	for i, request := range source.Objects {
-		if change := b.changes[workload.Identify(request.Root)]; change != nil {
-			next := migration.Replace(ctx, request.Root, change.template, change.to, source.Pipeline.State())
-			source.Objects[i].Root, source.Objects[i].Replicas = next, workload.Replicas(next)
+	var restarted system.Change
+	for _, pod := range loaded.Objects {
+		if change := b.changes[workload.Identify(pod.Root)]; change != nil {
+			next := migration.Replace(ctx, pod.Root, change.template, change.to, loaded.Pipeline.State())
+			restarted.Restart = append(restarted.Restart, pipeline.Request{Root: next, Replicas: workload.Replicas(next)})
 		}
 	}
-	after, err := system.Load(source).Network(ctx)
-	if err == nil {
-		after.MovesFrom(before, "")
-	}
-	return after, err
+	return system.Compare(loaded, loaded.Derive(ctx, restarted)).Connections(ctx)
 }
 
 // describeCuts lists the connections with the given answer, with the ports that have one cause together.

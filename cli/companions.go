@@ -192,7 +192,6 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	clients := graph.Clients(ctx, review.Pipeline, slices.Values(slices.Concat(loaded.Context, loaded.Objects)))
 	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files, remote: remote}
 	all.files.Described, all.files.Clients = review.Described, clients
-	unchanged := newImpact(a, inputs, graph.Whole)
 	all.gap = unread.First(review.Unread(), (*unread.Scope).MayHideClients)
 	all.files.Roles = loaded.RESTRoles(ctx, cluster)
 	for _, in := range inputs {
@@ -205,7 +204,7 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	if err := all.addPlaintextRules(ctx, review, inputs); err != nil {
 		return err
 	}
-	if err := all.withholdHarmful(ctx, unchanged, func(generatedObject) bool { return true }); err != nil {
+	if err := all.withholdHarmful(ctx, loaded, func(generatedObject) bool { return true }); err != nil {
 		return err
 	}
 	if err := all.protectOthers(ctx, deployment.Environment); err != nil {

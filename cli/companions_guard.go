@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
@@ -30,23 +32,25 @@ func (b *companionWriter) withhold(reason func(index int) string) (err error) {
 	return err
 }
 
-// withholdHarmful drops the objects that would break a connection between some manifests, of those that apply to them.
-func (b *companionWriter) withholdHarmful(ctx context.Context, unchanged *impact, applies func(generatedObject) bool) error {
-	harmful, err := unchanged.harmful(ctx, len(b.generated), func(chosen []int) map[string][]byte {
+// withholdHarmful drops the objects that would break a connection in a system, of those that apply to it.
+func (b *companionWriter) withholdHarmful(ctx context.Context, unchanged *system.System, applies func(generatedObject) bool) error {
+	reasons, err := harmful(len(b.generated), func(chosen []int) ([]string, error) {
 		var objects []generatedObject
 		for _, i := range chosen {
 			if applies(b.generated[i]) {
 				objects = append(objects, b.generated[i])
 			}
 		}
-		return map[string][]byte{"(generated)": joinObjects(objects)}
-	})
-	return cmp.Or(err, b.withhold(func(i int) string {
-		if broken, withheld := harmful[i]; withheld {
-			return broken.String()
+		var change system.Change
+		for doc, err := range document.Read(document.NewFile("(generated)", joinObjects(objects))) {
+			if err != nil {
+				return nil, err
+			}
+			change.Apply = append(change.Apply, pipeline.Request{Root: doc.Root, Document: doc, Namespace: b.Namespace})
 		}
-		return ""
-	}))
+		return broken(ctx, unchanged, unchanged.Derive(ctx, change))
+	})
+	return cmp.Or(err, b.withhold(func(i int) string { return reasons[i] }))
 }
 
 // protectOthers drops the objects that could cut off a client of another environment, which shares their servers.
@@ -67,7 +71,7 @@ func (b *companionWriter) protectOthers(ctx context.Context, own *app.Environmen
 		if err != nil {
 			return fmt.Errorf("environment %s, which shares servers with %s: %w", other.Name, own.Name, err)
 		}
-		review.EachObject(ctx, inputs, func(pipeline.Request, bool) {})
+		loaded := review.Load(ctx, inputs, graph.Whole)
 		gap := unread.First(review.Unread(), (*unread.Scope).MayHideClients)
 		err = b.withhold(func(i int) string {
 			if one := b.generated[i]; gap != nil && shares(one) && enforces(one.name.Kind, string(one.text)) {
@@ -75,7 +79,7 @@ func (b *companionWriter) protectOthers(ctx context.Context, own *app.Environmen
 			}
 			return ""
 		})
-		if err := cmp.Or(err, b.withholdHarmful(ctx, newImpact(b.App, other.Inputs(), graph.Whole), shares)); err != nil {
+		if err := cmp.Or(err, b.withholdHarmful(ctx, loaded, shares)); err != nil {
 			return err
 		}
 	}

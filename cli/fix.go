@@ -79,19 +79,19 @@ func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixa
 		}
 		return files
 	}
-	harmful, err := unchanged.harmful(ctx, len(fixes), func(chosen []int) map[string][]byte {
+	reasons, err := harmful(len(fixes), func(chosen []int) ([]string, error) {
 		contents := map[string][]byte{}
 		for _, file := range byFile(chosen) {
 			if result, err := file.apply(); err == nil { // fixFile reports the error
 				contents[file.name] = result.content
 			}
 		}
-		return contents
+		return unchanged.of(ctx, contents)
 	})
 	var harmless []int
 	for i := range fixes {
-		if broken, refused := harmful[i]; refused {
-			c.refused[keyOfFix(&fixes[i])] = broken.String()
+		if reason, refused := reasons[i]; refused {
+			c.refused[keyOfFix(&fixes[i])] = reason
 		} else {
 			harmless = append(harmless, i)
 		}

@@ -10,100 +10,89 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
-	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/verdict"
 )
 
-// impact finds the connections that a change to the manifests would break. It traces them as can-connect
-// does, before and after the change.
+// broken returns a clause for each connection that works, or may work, before a change and fails after it.
+func broken(ctx context.Context, before, after *system.System) (all []string, err error) {
+	changes, err := system.Compare(before, after).Connections(ctx)
+	for _, change := range changes {
+		if change.Breaks() {
+			all = append(all, fmt.Sprintf("it would cut %s off from %s: %s", change.Client, change.To, change.Because))
+		}
+	}
+	return all, err
+}
+
+// impact finds the connections that new contents of files would break. It loads them, because a file may be
+// a base or a template of the objects.
 type impact struct {
 	app    *app.App
 	inputs []*app.Input
 	extent graph.Extent
-	// renders is true if the inputs are the files of a repository, whose environments are traced.
+	// renders is true if the inputs are the files of a repository, whose environments are compared.
 	renders bool
 	// originals holds the earlier content of files that have already been overwritten.
 	originals map[string][]byte
-	// working holds the connections that are not known to fail before the change. It is nil until needed.
-	working map[connectionKey]bool
-}
-
-type connectionKey struct {
-	client      verdict.Object
-	to          string
-	environment string
-}
-
-// brokenConnection is a connection that fails after a change.
-type brokenConnection struct {
-	connectionKey
-	because string
-}
-
-func (b brokenConnection) String() string {
-	return fmt.Sprintf("it would cut %s off from %s: %s", b.client, b.to, b.because)
+	// before holds the system of each environment. It is nil until needed.
+	before map[string]*system.System
 }
 
 // newImpact remembers the inputs, without consuming them. It prints no warnings, which the command has.
 func newImpact(a *app.App, inputs []*app.Input, extent graph.Extent) *impact {
-	i := &impact{app: a.Quiet(), extent: extent, originals: map[string][]byte{}}
+	i := &impact{app: a.Quiet(), inputs: copyInputs(inputs), extent: extent, originals: map[string][]byte{}}
 	i.app.Judges = false
-	for _, in := range inputs {
-		i.inputs = append(i.inputs, new(*in))
-	}
 	return i
 }
 
-// of returns the connections that break if files get new content. A name that is no input adds a file.
-func (i *impact) of(ctx context.Context, contents map[string][]byte) (broken []brokenConnection, err error) {
-	if i.working == nil {
-		i.working = map[connectionKey]bool{}
-		err = i.trace(ctx, i.originals, func(key connectionKey, c *graph.Connection) {
-			if c.Answer != mesh.No {
-				i.working[key] = true
-			}
-		})
+func copyInputs(inputs []*app.Input) (all []*app.Input) {
+	for _, in := range inputs {
+		all = append(all, new(*in))
 	}
-	if err != nil || len(i.working) == 0 {
-		return nil, err
-	}
-	err = i.trace(ctx, contents, func(key connectionKey, c *graph.Connection) {
-		if i.working[key] && c.Answer == mesh.No {
-			broken = append(broken, brokenConnection{key, c.Because})
-		}
-	})
-	return broken, err
+	return all
 }
 
-func (i *impact) trace(ctx context.Context, contents map[string][]byte, visit func(connectionKey, *graph.Connection)) error {
-	var inputs []*app.Input
-	for _, in := range i.inputs {
-		inputs = append(inputs, new(*in))
+// of returns the connections that break if files get new content.
+func (i *impact) of(ctx context.Context, contents map[string][]byte) (all []string, err error) {
+	if i.before == nil {
+		i.before = map[string]*system.System{}
+		if err := i.load(ctx, i.originals, func(name string, loaded *system.System) error {
+			i.before[name] = loaded
+			return nil
+		}); err != nil {
+			return nil, err
+		}
 	}
+	err = i.load(ctx, contents, func(name string, after *system.System) error {
+		if i.before[name] == nil {
+			return nil
+		}
+		more, err := broken(ctx, i.before[name], after)
+		all = append(all, more...)
+		return err
+	})
+	return all, err
+}
+
+// load visits the system of each environment, with other contents for some files.
+func (i *impact) load(ctx context.Context, contents map[string][]byte, visit func(environment string, loaded *system.System) error) error {
 	if !i.renders {
-		return i.traceIn(ctx, "", inputs, contents, visit)
+		return i.loadOne(ctx, "", copyInputs(i.inputs), contents, visit)
 	}
-	environments, err := i.app.AllEnvironments(ctx, inputs, contents)
+	environments, err := i.app.AllEnvironments(ctx, copyInputs(i.inputs), contents)
 	for _, environment := range environments {
-		err = cmp.Or(err, i.traceIn(ctx, environment.Name, environment.Inputs(), contents, visit))
+		err = cmp.Or(err, i.loadOne(ctx, environment.Name, environment.Inputs(), contents, visit))
 	}
 	return err
 }
 
-func (i *impact) traceIn(ctx context.Context, environment string, inputs []*app.Input, contents map[string][]byte, visit func(connectionKey, *graph.Connection)) error {
-	for _, name := range slices.Sorted(maps.Keys(contents)) {
-		at := slices.IndexFunc(inputs, func(in *app.Input) bool { return in.Name == name })
-		if at < 0 && !i.renders {
-			at, inputs = len(inputs), append(inputs, &app.Input{Name: name})
-		}
-		if at >= 0 {
-			inputs[at].Kept = document.NewFile(name, contents[name])
-		}
-	}
+func (i *impact) loadOne(ctx context.Context, environment string, inputs []*app.Input, contents map[string][]byte, visit func(string, *system.System) error) error {
 	kept := make([]*document.File, len(inputs))
 	for at, in := range inputs {
+		if content, changed := contents[in.Name]; changed {
+			in.Kept = document.NewFile(in.Name, content)
+		}
 		kept[at] = in.Kept
 	}
 	review, _, err := i.app.Prepare(ctx, inputs)
@@ -113,40 +102,19 @@ func (i *impact) traceIn(ctx context.Context, environment string, inputs []*app.
 	for at, file := range kept {
 		inputs[at].Kept = cmp.Or(file, inputs[at].Kept) // Prepare releases large files, to read them again later
 	}
-	network, _, err := review.Network(ctx, inputs, i.extent)
-	if err != nil {
-		return err
-	}
-	for _, member := range network.Members {
-		all, _ := network.Connections(ctx, member) // settings that contradict the mesh leave a connection unknown
-		for _, c := range all {
-			if isProtected(c) {
-				visit(connectionKey{member.Named(), c.To, environment}, c)
-			}
-		}
-	}
-	return ctx.Err()
-}
-
-// isProtected reports whether a connection is to Kafka or ZooKeeper, and one that should work. A policy is
-// meant to keep other clients off the ports that an operator reserves for itself, and names them.
-func isProtected(c *graph.Connection) bool {
-	if c.Server == nil || len(c.Server.Ports) == 0 {
-		return c.Protocol != links.OtherProtocol
-	}
-	return c.Rule != "" || !slices.ContainsFunc(c.Server.Ports, func(port links.ListeningPort) bool { return port.Number == c.Port && port.Reserved })
+	return visit(environment, review.Load(ctx, inputs, i.extent))
 }
 
 // harmful returns the changes that must be left out so that no connection breaks, each with one that it
-// would break. contents returns the files that result from some of the changes, given by their indexes.
-func (i *impact) harmful(ctx context.Context, count int, contents func(changes []int) map[string][]byte) (map[int]brokenConnection, error) {
+// would break. breaks returns what some of the changes break, given by their indexes.
+func harmful(count int, breaks func(changes []int) ([]string, error)) (map[int]string, error) {
 	var accepted []int
-	refused := map[int]brokenConnection{}
+	refused := map[int]string{}
 	// Changes are tried in halves, because nearly all are harmless.
 	var try func(group []int) error
 	try = func(group []int) error {
 		with := slices.Sorted(slices.Values(slices.Concat(accepted, group)))
-		broken, err := i.of(ctx, contents(with))
+		broken, err := breaks(with)
 		switch half := len(group) / 2; {
 		case err != nil:
 			return err

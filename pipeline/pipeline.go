@@ -110,7 +110,7 @@ func (p *Pipeline) Clients(ctx context.Context, objects iter.Seq[Request]) []*Cl
 
 // Network builds the graph of the objects under review, with others as their context.
 func (p *Pipeline) Network(ctx context.Context, requests, others []Request, extent Extent) (*Network, error) {
-	return graph.New(ctx, &p.inner, requests, others, extent)
+	return graph.New(ctx, &p.inner, requests, others, extent, nil)
 }
 
 // Arrive returns a client's identity on a listener. users lists the known KafkaUsers.

@@ -145,13 +145,13 @@ func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 	// An unknown setting is shown as true, where a change has the most side effects.
 	config := access.Config{SuperUsers: s.config.SuperUsers, AllowIfNone: open || !known}
 	after, support := plan.After(), inventory.PartitionSupport{On: true}
-	if touchesGrants(current, after) {
+	if inventory.TouchesGrants(current, after) {
 		support = o.brokerSupport(ctx, s, inventory.PartitionSupport{})
 	}
 	if err := o.writeChanges(access.Compare(support.Index(current, config), support.Index(after, config)), o.output == "json", false); err != nil {
 		return err
 	}
-	o.warnOfSupport(support)
+	o.selected().WarnOfSupport(support)
 	o.warnOfUnguarded(ctx, s, plan, current)
 	o.warnAbout(s, plan, known)
 	if config.AllowIfNone {

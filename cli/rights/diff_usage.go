@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/counters"
 	"github.com/sluice-dev/sluice/internal/cli/app"
@@ -54,13 +53,6 @@ func (r *diffOptions) readTraffic(ctx context.Context, client *counters.Client, 
 		r.traffic.AssumeIdle = r.assumeIdle
 	}
 	return err
-}
-
-func (r *diffOptions) changes(before, after *access.Index) []aclusage.Change {
-	if r.traffic == nil {
-		return aclusage.Unmarked(access.Compare(before, after))
-	}
-	return r.traffic.Compare(before, after)
 }
 
 // conclude returns the exit status for two sets that differ. incomplete is true if more may be lost than

@@ -28,7 +28,7 @@ func (q *canIOptions) listPermissions(all *inventory.Set, principal string) erro
 	}
 	q.printWarnings(all)
 	if all.HasPartitionGrants() {
-		q.warnOfSupport(all.Partitions)
+		q.selected().WarnOfSupport(all.Partitions)
 	}
 	// With the ACLs of User:* as its own, the principal's list is complete by itself.
 	asOwn := func(acls []access.Binding) []access.Binding {

@@ -126,7 +126,7 @@ func (q *canIOptions) qualify(result *canIResult, all *inventory.Set, index *acc
 		}
 	}
 	if ignored {
-		q.warnOfSupport(all.Partitions)
+		q.selected().WarnOfSupport(all.Partitions)
 	}
 	if reads && result.Answer == yes {
 		return q.qualifyConsumer(result.Principal, request)
@@ -149,16 +149,4 @@ func (q *canIOptions) qualifyConsumer(principal string, request access.Request) 
 		q.Warn(errors.New(assigns + "; on a listener without mesh identity, it also must not use fetch sessions, which the Java consumer always does"))
 	}
 	return nil
-}
-
-// touchesGrants reports whether an ACL that only one of two sets has is a partition grant, or covers one.
-func touchesGrants(before, after []access.Binding) bool {
-	grants := slices.DeleteFunc(slices.Concat(before, after), func(b access.Binding) bool { return !inventory.IsPartitionGrant(b) })
-	if len(grants) == 0 {
-		return false
-	}
-	changed := slices.DeleteFunc(slices.Concat(inventory.Without(before, after), inventory.Without(after, before)), access.Binding.IsReceipt)
-	return slices.ContainsFunc(changed, func(b access.Binding) bool {
-		return slices.ContainsFunc(grants, func(grant access.Binding) bool { return b.Covers(grant.Pattern) })
-	})
 }

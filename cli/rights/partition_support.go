@@ -3,7 +3,6 @@ package rights
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -53,15 +52,4 @@ func (r *aclOptions) partitionACLsFlag(command *cobra.Command) {
 		r.PartitionACLs = inventory.PartitionSupport{On: on, Off: !on, Why: "--partition-acls=false"}
 		return nil
 	})
-}
-
-// warnOfSupport prints why partition grants do not count, or may not.
-func (r *aclOptions) warnOfSupport(support inventory.PartitionSupport) {
-	switch {
-	case support.On:
-	case support.Off:
-		r.Warn(support.Doubt())
-	default:
-		r.Warn(fmt.Errorf("the output counts partition grants, but Sluice %w", support.Doubt()))
-	}
 }

@@ -80,7 +80,7 @@ func (r *questionOptions) listAll(ctx context.Context, arguments []string, asJSO
 		r.Warn(fmt.Errorf("further permissions are unknown: %w", all.Hidden))
 	}
 	if all.HasPartitionGrants() {
-		r.warnOfSupport(all.Partitions)
+		r.selected().WarnOfSupport(all.Partitions)
 	}
 	empty := access.New(nil, access.Config{})
 	return r.writeChanges(append(access.Compare(empty, all.Index()), restapi.Compare(nil, all.REST)...), asJSON, true)
@@ -187,7 +187,7 @@ func (r *questionOptions) kafkaHolders(ctx context.Context, request access.Reque
 		return nil, err
 	}
 	if slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return all.HasGrantFor(need, "") }) {
-		r.warnOfSupport(all.Partitions)
+		r.selected().WarnOfSupport(all.Partitions)
 	}
 	items := markHidden(all, request, holdersOfRequest(all, request))
 	r.warnOfConnect(ctx, all, request, items)

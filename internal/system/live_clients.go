@@ -21,7 +21,7 @@ import (
 // runningWorkloads implements inventory.Lookups.Workloads. It reads the policies and all clients only if a pod
 // has a REST API.
 func (s *System) runningWorkloads(ctx context.Context) (all []*links.Client, _ surroundings.Surroundings) {
-	pods := s.pods()
+	pods := s.runningPods()
 	if !slices.ContainsFunc(pods, func(pod *document.Node) bool { return restserver.RunsIn(s.Pipeline.Recognize(ctx, pod, "")) }) {
 		return nil, s.Pipeline.State()
 	}
@@ -33,7 +33,7 @@ func (s *System) runningWorkloads(ctx context.Context) (all []*links.Client, _ s
 
 var podKind = surroundings.Kind{Name: "Pod"}
 
-func (s *System) pods() (all []*document.Node) {
+func (s *System) runningPods() (all []*document.Node) {
 	for i := range s.Objects {
 		if root := s.Objects[i].Root; surroundings.KindOf(root) == podKind {
 			all = append(all, root)
@@ -62,7 +62,7 @@ var templateKinds = []surroundings.Kind{
 // addWanted adds the wanted clients to the inventory, and returns the lists that failed.
 func (s *System) addWanted(ctx context.Context) (unread []error) {
 	inv, wanted := s.inventory, s.live.wanted
-	for _, pod := range s.pods() {
+	for _, pod := range s.runningPods() {
 		owner := workload.OwnerOf(pod)
 		if selects(wanted.Running, owner) || selects(wanted.Running, objectref.AccountOf("ns/"+owner.Namespace+"/sa/"+topology.ServiceAccount(pod))) {
 			inv.Clients = append(inv.Clients, s.runningClient(ctx, pod, owner)...)
@@ -121,7 +121,7 @@ func (s *System) describedClient(ctx context.Context, object surroundings.Object
 		return nil
 	}
 	if model := operator.Describe(ctx, object, "", s.Pipeline.State()); model != nil {
-		for _, pod := range s.pods() {
+		for _, pod := range s.runningPods() {
 			if model.Adopt(surroundings.Object{Root: pod}, pod, workload.Identify(pod).Namespace) == nil {
 				continue
 			}

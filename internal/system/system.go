@@ -1,6 +1,7 @@
 package system
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,10 +14,12 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
+	"github.com/sluice-dev/sluice/internal/system/memo"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // Source is what a System is loaded from.
@@ -38,22 +41,55 @@ type Source struct {
 // use, and is not safe for concurrent use.
 type System struct {
 	Source
+	// recorder is the state of tracked, which fills the memos.
+	recorder *memo.Recorder
+	tracked  *pipeline.Pipeline
+	pods     *graph.Memo
+	acls     *inventory.Memo
+	reviews  *memo.Table[review]
+	// origin is the system that this one was derived from until the graph is built, by a change of these scopes.
+	origin   *System
+	changed  []memo.Scope
+	restarts bool
+
 	network   *graph.Network
 	failure   error
 	inventory *inventory.Inventory
+	findings  *review
 }
 
 // Load returns the system of a source.
-func Load(source Source) *System { return &System{Source: source} }
+func Load(source Source) *System { return (&System{}).derive(source, nil) }
+
+// derive returns the system of a source that differs from that of s in some scopes.
+func (s *System) derive(source Source, changed []memo.Scope) *System {
+	recorder := &memo.Recorder{Surroundings: source.Pipeline.State()}
+	return &System{
+		Source: source, recorder: recorder, tracked: source.Pipeline.With(*source.Pipeline.Settings(), recorder), changed: changed,
+		pods: s.pods.Derive(recorder, changed), acls: s.acls.Derive(recorder, changed), reviews: s.reviews.Derive(recorder, changed),
+	}
+}
 
 // Network returns the graph of clients and servers.
 func (s *System) Network(ctx context.Context) (*graph.Network, error) {
-	if s.network == nil && s.failure == nil {
-		if s.network, s.failure = graph.New(ctx, s.Pipeline, s.traced(s.Objects), s.traced(s.Context), s.Extent); s.failure == nil {
-			s.network.Unlisted = append(s.network.Unlisted, s.unlisted...)
-		}
+	if s.network != nil || s.failure != nil {
+		return s.network, s.failure
 	}
-	return s.network, s.failure
+	var before *graph.Network
+	if s.origin != nil {
+		before, _ = s.origin.Network(ctx) // without it, nothing is reused
+		s.origin = nil
+	}
+	if s.network, s.failure = graph.New(ctx, s.tracked, s.traced(s.Objects), s.traced(s.Context), s.Extent, s.pods); s.failure != nil {
+		return nil, s.failure
+	}
+	s.network.Unlisted = append(s.network.Unlisted, s.unlisted...)
+	if before != nil && s.restarts {
+		s.network.MovesFrom(before, "")
+	} else if before != nil {
+		s.network.DerivesFrom(ctx, before, s.changed)
+	}
+	return s.network, nil
 }
 
 // traced returns objects as the graph takes them.
@@ -75,7 +111,7 @@ func (s *System) Inventory(ctx context.Context) *inventory.Inventory {
 		return s.inventory
 	}
 	state := s.Pipeline.State()
-	in := &inventory.Input{Pipeline: s.Pipeline, Objects: s.Objects, Context: s.Context, Live: s.Extent == graph.Running, Lookups: inventory.Lookups{
+	in := &inventory.Input{Pipeline: s.tracked, Known: s.acls, Objects: s.Objects, Context: s.Context, Live: s.Extent == graph.Running, Lookups: inventory.Lookups{
 		State: state,
 		Resolve: func(from topology.Origin, host string) topology.Resolution {
 			return topology.Resolve(ctx, state, from, host)
@@ -134,19 +170,9 @@ func (s *System) RESTRoles(ctx context.Context, cluster string) restserver.Resol
 	}
 }
 
-// ForRules returns a request with what the rules need to know beyond its object: the blocked connections,
-// and the Roles if a policy was compiled from some. It reads both now, because reviews patch the objects.
-func (s *System) ForRules(ctx context.Context, request pipeline.Request) (pipeline.Request, error) {
-	network, err := s.Network(ctx)
-	if err != nil {
-		return request, err
-	}
-	request.Endings = network.Endings(ctx)
-	if slices.ContainsFunc(slices.Concat(s.Objects, s.Context), func(one pipeline.Request) bool {
-		return one.Root.At("metadata", "annotations", restapi.Annotation) != nil
-	}) {
-		s.Inventory(ctx)
-		request.Roles = s.RESTRoles(ctx, "")
-	}
-	return request, ctx.Err()
+// nameOf identifies an object, with its default namespace.
+func nameOf(request *pipeline.Request) verdict.Object {
+	name := workload.Identify(request.Root)
+	name.Namespace = cmp.Or(name.Namespace, request.Namespace)
+	return name
 }

@@ -39,7 +39,7 @@ func (n *Network) Endings(ctx context.Context) pipeline.BlockedConnections {
 			return nil
 		}
 		// A ConfigMap that no workload uses may have no client at all.
-		if member.underReview && !member.patched && member.Object.Kind != "ConfigMap" && !n.runsController(member) {
+		if member.underReview && !member.patched && member.Object.Kind != "ConfigMap" && !n.runsController(member) && !n.worksPlainly(ctx, member) {
 			n.addBlocked(ctx, all, member)
 		}
 	}

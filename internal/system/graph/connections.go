@@ -122,7 +122,7 @@ func (n *Network) Connections(ctx context.Context, from *Member) (all []*Connect
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	for _, to := range n.targets(ctx, from) {
+	for _, to := range n.targets(ctx, from, false) {
 		one, err := n.Connect(ctx, from, to.Host, to.Port)
 		if err != nil {
 			return nil, err
@@ -146,12 +146,12 @@ func (m *Member) onlyAdvertises(c *links.Connection) bool {
 }
 
 // targets returns the addresses that a member connects to. Operators' internal connections are
-// omitted if both sides are only context.
-func (n *Network) targets(ctx context.Context, from *Member) []links.Address {
+// omitted if both sides are only context. onlyServers is as in configuredAddresses.
+func (n *Network) targets(ctx context.Context, from *Member, onlyServers bool) []links.Address {
 	if from.absent {
 		return nil
 	}
-	all := n.configuredAddresses(ctx, from, false)
+	all := n.configuredAddresses(ctx, from, onlyServers)
 	for i := range from.operatedLinks() {
 		if d := &from.operatedLinks()[i]; from.underReview || n.reviewed[d.of.Object] {
 			all = append(all, d.Address)

@@ -23,7 +23,7 @@ func (n *Network) Unruled(ctx context.Context) (all []pipeline.ObjectCompanions)
 		if ctx.Err() != nil {
 			break
 		}
-		for _, to := range n.targets(ctx, member) {
+		for _, to := range n.targets(ctx, member, false) {
 			one := n.follow(ctx, n.failures, member, to)
 			if one.Unruled == nil || seen[one.Server] || !n.isReviewed(one.Server.End) && !n.isReviewed(member.End) {
 				continue

@@ -5,12 +5,14 @@ package graph
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system/memo"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -54,6 +56,8 @@ type Network struct {
 	hasController   bool
 	// move is set if the network is a preview.
 	move *move
+	// traced is nil until the network is compared with another.
+	traced *traced
 }
 
 // Member is a workload in a Network.
@@ -69,6 +73,8 @@ type Member struct {
 	patched bool
 	// server holds the member's pods as a server, or is nil.
 	server *links.Server
+	// read is equal in two networks if nothing about the workload differs. It is nil for other members.
+	read *workloadPods
 	// kind is its role in an operator's connections.
 	kind objects.ClientKind
 	// operated is a pointer, so that Member stays comparable. It is nil until a list is added to.
@@ -135,15 +141,15 @@ const (
 )
 
 // New builds the graph of clients and servers. requests are the objects under review, and
-// others are their context.
-func New(ctx context.Context, p *pipeline.Pipeline, requests, others []pipeline.Request, extent Extent) (*Network, error) {
+// others are their context. known may be nil.
+func New(ctx context.Context, p *pipeline.Pipeline, requests, others []pipeline.Request, extent Extent, known *Memo) (*Network, error) {
 	n := &Network{
 		pipeline: p, extent: extent, sources: map[*links.Server]pipeline.Request{}, reviewed: map[verdict.Object]bool{},
 		listeners: map[*links.Server][]pods.ClientListener{}, nodes: map[*links.Server]*topology.Node{},
 		failedStartups: map[*links.Server]*startupFailure{},
 	}
 	for _, one := range definitionsOf(requests, others) {
-		if err := cmp.Or(ctx.Err(), n.add(ctx, &one)); err != nil {
+		if err := cmp.Or(ctx.Err(), n.add(ctx, &one, known)); err != nil {
 			return nil, err
 		}
 	}
@@ -183,7 +189,7 @@ func (n *Network) useServers(servers []*links.Server) {
 }
 
 // add adds one object to the network.
-func (n *Network) add(ctx context.Context, one *definition) error {
+func (n *Network) add(ctx context.Context, one *definition, known *Memo) error {
 	request, underReview := one.Request, one.underReview
 	p, object := n.pipeline, surroundings.Object{Root: request.Root, Document: request.Document}
 	if underReview {
@@ -213,28 +219,51 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 	if hasFinished(request.Root) {
 		return nil
 	}
-	end := links.NewEnd(ctx, object, request.Namespace, p.State())
-	if end == nil {
+	read := known.Get(request.Root, func() *workloadPods { return n.readPods(ctx, request) })
+	if read == nil {
 		if client := otherClient(ctx, request, p.State()); client != nil {
 			n.Members = append(n.Members, &Member{End: client.End, client: client, underReview: underReview})
 		}
 		return nil
+	} else if read.err != nil {
+		return read.err
+	}
+	// The steps that follow complete these for one network.
+	end, client, server := new(*read.server.End), new(*read.client), new(*read.server)
+	client.End, client.Dials, server.End = end, slices.Clone(client.Dials), end
+	end.Doubt, server.Definition, server.Definitions = one.doubt, one.index, one.count
+	n.servers, n.sources[server] = append(n.servers, server), request
+	if read.node != nil {
+		n.nodes[server] = read.node
+	}
+	n.Members = append(n.Members, &Member{End: end, client: client, server: server, underReview: underReview, patched: one.patched, read: read})
+	return nil
+}
+
+// workloadPods is what a workload adds to a network, apart from the other members.
+type workloadPods struct {
+	client *links.Client
+	server *links.Server
+	node   *topology.Node
+	err    error
+}
+
+// Memo lets networks share the workloads that they have in common.
+type Memo = memo.Table[*workloadPods]
+
+// readPods returns nil for an object that is not one of Kubernetes' own workloads.
+func (n *Network) readPods(ctx context.Context, request pipeline.Request) *workloadPods {
+	p := n.pipeline
+	end := links.NewEnd(ctx, surroundings.Object{Root: request.Root, Document: request.Document}, request.Namespace, p.State())
+	if end == nil {
+		return nil
 	}
 	w := p.Recognize(ctx, request.Root, request.Namespace)
 	server, err := p.Server(ctx, request, end, w)
-	if err != nil {
-		return err
-	}
 	if n.extent == Running {
 		end.AsItRuns()
 	}
-	end.Doubt, server.Definition, server.Definitions = one.doubt, one.index, one.count
-	n.servers, n.sources[server] = append(n.servers, server), request
-	if node := topology.NodeOf(ctx, w, p.State()); node != nil {
-		n.nodes[server] = node
-	}
-	n.Members = append(n.Members, &Member{End: end, client: links.NewClient(ctx, end, w, p.State()), server: server, underReview: underReview, patched: one.patched})
-	return nil
+	return &workloadPods{links.NewClient(ctx, end, w, p.State()), server, topology.NodeOf(ctx, w, p.State()), err}
 }
 
 // nameIn identifies an object, defaulting its namespace to the given one.

@@ -41,6 +41,8 @@ type Inventory struct {
 	// authorizer setting.
 	configMaps []Origin
 	deciding   []string
+	// aclReadings are those that any ACL depends on.
+	aclReadings []*reading
 	// trustDomain is the mesh's, or empty if that is unknown.
 	trustDomain string
 	// namespaces and accounts are what See has recorded.

@@ -126,3 +126,14 @@ func IsPartitionGrant(b access.Binding) bool {
 	_, ok := b.PartitionGrant()
 	return ok
 }
+
+// WarnOfSupport prints why partition grants do not count, or may not.
+func (sel *Selection) WarnOfSupport(support PartitionSupport) {
+	switch {
+	case support.On:
+	case support.Off:
+		sel.Notify(support.Doubt())
+	default:
+		sel.Notify(fmt.Errorf("the output counts partition grants, but Sluice %w", support.Doubt()))
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/system/memo"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"
@@ -31,7 +32,12 @@ type Input struct {
 	// RolesUnread is why the Roles could not be listed. Limits is set if only one namespace could be read.
 	RolesUnread error
 	Limits      *Limits
+	// Known may be nil.
+	Known *Memo
 }
+
+// Memo lets inventories share the objects that they have in common.
+type Memo = memo.Table[*reading]
 
 // reading is what one object adds to an Inventory. It is not modified.
 type reading struct {
@@ -62,7 +68,7 @@ func Read(ctx context.Context, in *Input) *Inventory {
 			inv.Unread = append(inv.Unread, err)
 			break
 		}
-		inv.add(in.read(ctx, &object, i >= len(in.Context)))
+		inv.add(in.Known.Get(object.Root, func() *reading { return in.read(ctx, &object, i >= len(in.Context)) }))
 	}
 	if in.Limits != nil {
 		inv.limit(in.Limits)
@@ -142,6 +148,9 @@ func (inv *Inventory) add(r *reading) {
 		for _, entry := range r.controller.config.Clusters {
 			inv.Roles.manage(&Entry{entry, r.controller})
 		}
+	}
+	if r.grants != nil || r.brokers != nil || r.controller != nil || r.runsUserOperator || len(r.roles.Roles)+len(r.roles.Bindings)+len(r.settings) > 0 {
+		inv.aclReadings = append(inv.aclReadings, r)
 	}
 	if r.err != nil {
 		inv.Unread = append(inv.Unread, r.err)

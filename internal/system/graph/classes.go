@@ -1,0 +1,144 @@
+package graph
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/network/multicluster"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// classifier finds the clients that no policy or route can tell apart. It errs on the side of telling them
+// apart: a label or service account counts as soon as any such object has the word.
+type classifier struct {
+	// words holds the words of those objects, and partial those next to a wildcard.
+	words   map[string]bool
+	partial []string
+	sites   *multicluster.Mesh
+	// usesSecrets is true if an operator's Secrets can decide a connection.
+	usesSecrets bool
+}
+
+// decidingKinds are the kinds that can select a client.
+var decidingKinds = append([]surroundings.Kind{
+	surroundings.DestinationRule, surroundings.EnvoyFilter, surroundings.PeerAuthentication, surroundings.Sidecar,
+}, surroundings.ConnectionKinds...)
+
+func (n *Network) newClassifier(ctx context.Context) *classifier {
+	state := n.tracer.State()
+	c := &classifier{words: map[string]bool{}, sites: multicluster.Read(ctx, state), usesSecrets: len(n.users)+len(n.managed) > 0}
+	namespaces := map[string]bool{"": true, state.Mesh(ctx).RootNamespace: true}
+	for _, member := range n.Members {
+		namespaces[member.Object.Namespace] = true
+	}
+	for _, kind := range decidingKinds {
+		for _, namespace := range state.NamespacesWith(kind, "") {
+			namespaces[namespace] = true
+		}
+	}
+	for namespace := range namespaces {
+		for _, kind := range decidingKinds {
+			all, _ := state.Objects(ctx, kind, namespace)
+			for _, gap := range surroundings.Gaps(ctx, state, kind, namespace) {
+				all = slices.Concat(all, gap.Versions)
+			}
+			for _, object := range all {
+				c.learn(object.Root.Get("spec"))
+				c.learn(object.Root.Get("specs"))
+			}
+		}
+	}
+	return c
+}
+
+func (c *classifier) learn(node *document.Node) {
+	if node == nil {
+		return
+	}
+	c.words[node.Key] = true
+	for word := range strings.FieldsFuncSeq(node.Value, func(r rune) bool {
+		return !strings.ContainsRune("-_.*", r) && !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	}) {
+		if part := strings.Trim(word, "*"); part == word {
+			c.words[word] = true
+		} else if part != "" {
+			c.partial = append(c.partial, part)
+		}
+	}
+	for _, child := range node.Children {
+		c.learn(child)
+	}
+}
+
+// named returns a name if an object may refer to it, and otherwise a text that stands for all other names.
+func (c *classifier) named(name string) string {
+	if name == "" || c.words[name] || slices.ContainsFunc(c.partial, func(part string) bool { return strings.Contains(name, part) }) {
+		return name
+	}
+	return "?"
+}
+
+// The fields of a pod and of its own containers that have no effect on a connection, or only through the
+// client's addresses and security config.
+var (
+	ignoredInPod       = []string{"containers", "initContainers", "volumes", "serviceAccount", "serviceAccountName", "nodeName", "hostname", "affinity", "tolerations"}
+	ignoredInContainer = []string{"name", "image", "command", "args", "env", "envFrom", "resources", "volumeMounts", "ports", "livenessProbe", "readinessProbe", "startupProbe"}
+)
+
+// classOf returns a text that is equal for equal clients.
+func (c *classifier) classOf(m *Member) string {
+	_, account, _ := strings.Cut(m.Account(), "/sa/")
+	key := fmt.Appendln(nil, m.Object.Namespace, m.Proxy.Answer, m.Proxy.Ambient, m.underReview, mesh.IsRunning(m.Pod), c.sites.Client(m.Pod, m.IP), c.named(account), m.client.Logins)
+	if c.words["ipBlock"] || c.words["ipBlocks"] || c.words["source.ip"] {
+		key = m.IP.AppendTo(key)
+	}
+	if c.usesSecrets {
+		key = fmt.Append(key, m.client.Secrets)
+	}
+	for _, label := range m.Pod.At("metadata", "labels").Entries() {
+		value := label.Value
+		if !strings.Contains(label.Key, "istio") && !strings.Contains(label.Key, "sluice") {
+			value = c.named(value)
+		}
+		key = append(append(append(append(key, label.Key...), '='), value...), ',')
+	}
+	key = appendFields(key, m.Pod.At("metadata", "annotations"), nil)
+	spec := m.Pod.Get("spec")
+	key = appendFields(key, spec, ignoredInPod)
+	containers := slices.Concat(spec.Get("initContainers").Items(), spec.Get("containers").Items())
+	key = strconv.AppendInt(key, int64(len(spec.Get("initContainers").Items())), 10)
+	for _, container := range containers {
+		if name := container.Get("name").Text(); mesh.IsInjected(container) || name == mesh.GateContainer {
+			key = appendFields(key, container, []string{"volumeMounts"})
+		} else {
+			key = appendFields(key, container, ignoredInContainer)
+		}
+	}
+	for _, volume := range spec.Get("volumes").Items() {
+		for _, source := range volume.At("projected", "sources").Items() {
+			key = append(append(key, source.At("serviceAccountToken", "audience").Text()...), ',')
+		}
+	}
+	for _, to := range m.client.Dials {
+		usage := m.client.UsageOf(to)
+		security := &usage.Security
+		key = fmt.Appendln(key, to, usage.Protocol, slices.Index(containers, usage.Container),
+			security.TLS, security.SASL, security.Certificate, security.Mechanism, security.Unread, security.TLSHint, security.SASLHint)
+	}
+	return string(key)
+}
+
+func appendFields(key []byte, mapping *document.Node, ignored []string) []byte {
+	for _, field := range mapping.Entries() {
+		if !slices.Contains(ignored, field.Key) {
+			key = field.AppendJSON(append(key, field.Key...))
+		}
+	}
+	return append(key, ';')
+}

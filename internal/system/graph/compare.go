@@ -1,0 +1,235 @@
+package graph
+
+import (
+	"context"
+	"iter"
+	"maps"
+	"slices"
+
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/network/multicluster"
+	"github.com/sluice-dev/sluice/internal/system/memo"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// Change is a connection to Kafka or ZooKeeper whose answer differs between two networks.
+type Change struct {
+	// Connection is traced in the later one.
+	*Connection
+	Client verdict.Object
+	// Before is the earlier answer, or empty if the connection is new.
+	Before mesh.Answer
+	// Restarted is the member whose restart causes the change, if pods restart.
+	Restarted *Member
+}
+
+// Breaks reports whether the connection fails, and was not known to fail before.
+func (c *Change) Breaks() bool { return c.Answer == mesh.No && c.Before != mesh.No && c.Before != "" }
+
+// Heals reports whether it failed, and is no longer known to.
+func (c *Change) Heals() bool { return c.Before == mesh.No && c.Answer != mesh.No }
+
+// Compare returns the connections whose answer differs. If after MovesFrom before because pods restart, it
+// returns those that fail or are unknown in any state on the way.
+func Compare(ctx context.Context, before, after *Network) (all []Change, err error) {
+	if after.move != nil && after.move.assumption == "" {
+		for _, member := range after.Members {
+			for _, cut := range after.cutByReplacing(ctx, member) {
+				all = append(all, Change{Connection: cut, Client: cut.From.Object, Before: mesh.Yes, Restarted: member})
+			}
+		}
+		return all, ctx.Err()
+	}
+	earlier := before.tracing().members
+	for key, member := range after.keyedMembers() {
+		was, is := before.outcomesOf(ctx, earlier[key]), after.outcomesOf(ctx, member)
+		for _, one := range was {
+			// The address no longer leads to a server, although the client still has it.
+			if outcomeAt(is, one.to).answer == "" && slices.Contains(member.client.Dials, one.to) {
+				is = append(slices.Clip(is), outcome{to: one.to})
+			}
+		}
+		for _, one := range is {
+			old := outcomeAt(was, one.to)
+			if one.answer == old.answer || !one.protected && !old.protected {
+				continue
+			}
+			// An equal client has the same answer, but its own reason. An error leaves the principal unknown.
+			if c, _ := after.Connect(ctx, member, one.to.Host, one.to.Port); c.Answer != old.answer {
+				all = append(all, Change{Connection: c, Client: member.Named(), Before: old.answer})
+			}
+		}
+	}
+	return all, ctx.Err()
+}
+
+// memberKey identifies a member in several networks. Definitions and variants of a workload share a name.
+type memberKey struct {
+	memberName
+	index int
+}
+
+func (n *Network) keyedMembers() iter.Seq2[memberKey, *Member] {
+	return func(yield func(memberKey, *Member) bool) {
+		seen := make(map[memberName]int, len(n.Members))
+		for _, member := range n.Members {
+			name := memberName{member.Named(), member.Called}
+			if seen[name]++; member.client != nil && !yield(memberKey{name, seen[name]}, member) {
+				return
+			}
+		}
+	}
+}
+
+// outcome is the part of a connection that a comparison needs.
+type outcome struct {
+	to     links.Address
+	answer mesh.Answer
+	// protected is the result of isProtected, and plain is true if it works without relying on protocol detection.
+	protected, plain bool
+	// namespaces lists those whose policies can decide it, apart from the client's and the mesh's root. It is nil
+	// if they are not known.
+	namespaces []string
+}
+
+func outcomeAt(all []outcome, to links.Address) outcome {
+	if at := slices.IndexFunc(all, func(one outcome) bool { return one.to == to }); at >= 0 {
+		return all[at]
+	}
+	return outcome{}
+}
+
+// traced holds the outcomes of a network.
+type traced struct {
+	members  map[memberKey]*Member
+	outcomes map[*Member][]outcome
+	// byClass holds those of equal clients, and classes tells them apart.
+	byClass map[string][]outcome
+	classes *classifier
+	sites   *multicluster.Mesh
+	// inherited holds the outcomes of the network that this one was derived from, if only the policies of the
+	// namespaces in changed differ.
+	inherited map[*workloadPods][]outcome
+	changed   []string
+}
+
+func (n *Network) tracing() *traced {
+	if n.traced == nil {
+		n.traced = &traced{members: maps.Collect(n.keyedMembers()), outcomes: map[*Member][]outcome{}, byClass: map[string][]outcome{}}
+	}
+	return n.traced
+}
+
+// localKinds only decide the connections from or to their own namespace, or none at all.
+var localKinds = []surroundings.Kind{
+	surroundings.AuthorizationPolicy, surroundings.PeerAuthentication, surroundings.NetworkPolicy, kafkaroles.RoleKind, kafkaroles.BindingKind,
+}
+
+// DerivesFrom lets the network reuse the outcomes of an earlier one that the changed objects cannot affect.
+func (n *Network) DerivesFrom(ctx context.Context, before *Network, changed []memo.Scope) {
+	t := n.tracing()
+	for _, scope := range changed {
+		if !slices.Contains(localKinds, scope.Kind) || scope.Namespace == "" || scope.Namespace == n.state.Mesh(ctx).RootNamespace {
+			return
+		}
+		if scope.Kind.Group != kafkaroles.RoleKind.Group {
+			t.changed = append(t.changed, scope.Namespace)
+		}
+	}
+	t.inherited = map[*workloadPods][]outcome{}
+	for _, member := range before.Members {
+		if before.isPlainClient(member) {
+			t.inherited[member.read] = before.outcomesOf(ctx, member)
+		}
+	}
+}
+
+// isPlainClient reports whether a member's connections only depend on its own workload.
+func (n *Network) isPlainClient(member *Member) bool {
+	return member.read != nil && member.operated == nil && member.Doubt == "" && member.isApplication() && !n.runsController(member)
+}
+
+// worksPlainly reports whether a comparison has shown that no rule can report a member's connections.
+func (n *Network) worksPlainly(ctx context.Context, member *Member) bool {
+	if n.traced == nil || !n.isPlainClient(member) {
+		return false
+	}
+	all := n.outcomesOf(ctx, member)
+	return len(all) > 0 && !slices.ContainsFunc(all, func(one outcome) bool { return !one.plain })
+}
+
+// outcomesOf returns those of a member, which may be nil. It only traces what no other member or network shows.
+func (n *Network) outcomesOf(ctx context.Context, member *Member) []outcome {
+	t := n.tracing()
+	all, known := t.outcomes[member]
+	switch {
+	case known || member == nil || ctx.Err() != nil:
+		return all
+	case !n.isPlainClient(member):
+		all = n.traceOutcomes(ctx, member)
+	default:
+		if all, known = t.inherited[member.read]; known && !t.affects(member, all) {
+			break
+		}
+		if t.classes == nil {
+			t.classes = n.newClassifier(ctx)
+		}
+		class := t.classes.classOf(member)
+		if all, known = t.byClass[class]; !known {
+			all = n.traceOutcomes(ctx, member)
+			t.byClass[class] = all
+		}
+	}
+	t.outcomes[member] = all
+	return all
+}
+
+func (t *traced) affects(member *Member, all []outcome) bool {
+	isChanged := func(namespace string) bool { return namespace == "" || slices.Contains(t.changed, namespace) }
+	return len(t.changed) > 0 && (isChanged(member.Object.Namespace) || slices.ContainsFunc(all, func(one outcome) bool {
+		return one.namespaces == nil || slices.ContainsFunc(one.namespaces, isChanged)
+	}))
+}
+
+func (n *Network) traceOutcomes(ctx context.Context, member *Member) (all []outcome) {
+	for _, to := range n.targets(ctx, member, true) {
+		c, _ := n.Connect(ctx, member, to.Host, to.Port) // an error leaves the principal unknown
+		if !member.onlyAdvertises(c.Connection) {
+			plain := c.Answer == mesh.Yes && c.Guessed() == nil && (c.Next == nil || c.Next.Guessed() == nil)
+			all = append(all, outcome{to, c.Answer, isProtected(c), plain, n.namespacesOf(ctx, c.Connection)})
+		}
+	}
+	return all
+}
+
+// namespacesOf returns nil if a route, a waypoint or a gateway may lead a connection through other namespaces.
+func (n *Network) namespacesOf(ctx context.Context, c *links.Connection) (all []string) {
+	for _, one := range append([]*links.Connection{c}, c.Brokers...) {
+		if one.Server == nil || one.Waypoint != "" || one.External || len(n.routes)+len(n.entries) > 0 || n.spansNetworks(ctx, one) {
+			return nil
+		}
+		all = append(all, one.Server.Object.Namespace)
+	}
+	return slices.Compact(all)
+}
+
+// spansNetworks reports whether an end of a connection is on a named Istio network.
+func (n *Network) spansNetworks(ctx context.Context, c *links.Connection) bool {
+	t := n.tracing()
+	if t.sites == nil {
+		t.sites = multicluster.Read(ctx, n.tracer.State())
+	}
+	return t.sites.Client(c.From.Pod, c.From.IP).Network+t.sites.Server(c.Server.Pod, c.Server.IP).Network != ""
+}
+
+// isProtected reports whether a connection is to Kafka or ZooKeeper, and one that should work. A policy is
+// meant to keep other clients off the ports that an operator reserves for itself, and names them.
+func isProtected(c *Connection) bool {
+	if c.Server == nil || len(c.Server.Ports) == 0 {
+		return c.Protocol != links.OtherProtocol
+	}
+	return c.Rule != "" || !slices.ContainsFunc(c.Server.Ports, func(port links.ListeningPort) bool { return port.Number == c.Port && port.Reserved })
+}
