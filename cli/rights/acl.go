@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 func aclCommand(a *app.App) *cobra.Command {
@@ -30,7 +31,7 @@ copy ACLs. Only apply and allow-controller modify a cluster's ACLs.`,
 }
 
 func aclDiff(a *app.App) *cobra.Command {
-	r := &diffOptions{aclOptions: aclOptions{App: a}}
+	r := &diffOptions{aclOptions: newOptions(a, inventory.Selection{})}
 	var output string
 	command := &cobra.Command{
 		Use:   "diff OLD NEW | FILE --live | FILE --bootstrap HOST:PORT",

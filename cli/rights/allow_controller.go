@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
+	"github.com/sluice-dev/sluice/internal/system/aclquery"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/webhook"
@@ -27,7 +28,7 @@ type allowControllerOptions struct {
 
 func aclAllowController(a *app.App) *cobra.Command {
 	o := &allowControllerOptions{}
-	o.App = a
+	o.aclOptions = newOptions(a, inventory.Selection{})
 	command := &cobra.Command{
 		Use:   "allow-controller --live | --bootstrap HOST:PORT",
 		Short: "Grant the Roles controller its access to a Kafka cluster",
@@ -67,7 +68,7 @@ Exit codes:
 }
 
 func (o *allowControllerOptions) run(ctx context.Context) (err error) {
-	if !o.brokers.given() {
+	if !o.Brokers.Given() {
 		return errors.New("specify the Kafka cluster with --live or --bootstrap")
 	}
 	if o.principal == "" {
@@ -83,7 +84,7 @@ func (o *allowControllerOptions) run(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	o.principal = withType(o.principal)
+	o.principal = aclquery.WithType(o.principal)
 	var wanted []access.Binding
 	for operation := range (access.Alter | access.DescribeConfigs).Each() {
 		wanted = append(wanted, access.Binding{
@@ -104,8 +105,8 @@ func (o *allowControllerOptions) controllerPrincipal() (string, error) {
 		return "", errors.New("the controller authenticates in one way; pass --identity token if it has a tokenAudience, and otherwise --identity mesh")
 	case cmp.Or(o.Identity, o.BrokersIdentity) == satoken.Token:
 		return satoken.Principal(namespace, name), nil
-	case o.brokers.live && o.BrokersNaming == nil:
-		return "", fmt.Errorf("the brokers of %s do not use mesh identity, or their trust domain is unknown; name the controller with --principal", o.brokers.chosen)
+	case o.Brokers.Live && o.BrokersNaming == nil:
+		return "", fmt.Errorf("the brokers of %s do not use mesh identity, or their trust domain is unknown; name the controller with --principal", o.Brokers.Chosen)
 	}
 	naming, err := o.AccountNaming(&inventory.Set{Inventory: &inventory.Inventory{}}, "")
 	if err != nil {
@@ -118,8 +119,8 @@ func (o *allowControllerOptions) controllerPrincipal() (string, error) {
 // not guess, because the account becomes a Kafka administrator.
 func (o *allowControllerOptions) controllerAccount(ctx context.Context) (string, error) {
 	account := o.account
-	if account == "" && o.brokers.live {
-		config, err := o.connection.Cluster.Config()
+	if account == "" && o.Brokers.Live {
+		config, err := o.Connection.Cluster.Config()
 		if err != nil {
 			return "", err
 		}
@@ -140,8 +141,8 @@ func (o *allowControllerOptions) controllerAccount(ctx context.Context) (string,
 
 // awaitBrokers returns when the brokers list their ACLs, or the time of --wait is up.
 func (o *allowControllerOptions) awaitBrokers(ctx context.Context) error {
-	for deadline := time.Now().Add(o.wait); time.Now().Before(deadline); o.brokers.chosen = nil {
-		s, err := o.connect(ctx)
+	for deadline := time.Now().Add(o.wait); time.Now().Before(deadline); o.Brokers.Chosen = nil {
+		s, err := o.OpenSession(ctx)
 		if err == nil {
 			_, err = s.CurrentACLs(ctx)
 			s.Close()
@@ -155,5 +156,5 @@ func (o *allowControllerOptions) awaitBrokers(ctx context.Context) error {
 		case <-time.After(2 * time.Second):
 		}
 	}
-	return o.findBrokers(ctx)
+	return o.FindBrokers(ctx)
 }

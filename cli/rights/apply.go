@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/model/operator"
@@ -28,12 +29,10 @@ type applyOptions struct {
 	timeout    kube.Timeout
 	allowEmpty bool
 	output     string
-	// files are the arguments of acl apply.
-	files []string
 }
 
 func aclApply(a *app.App) *cobra.Command {
-	o := &applyOptions{aclOptions: aclOptions{App: a, Selection: inventory.Selection{ChangesACLs: true}}}
+	o := &applyOptions{aclOptions: newOptions(a, inventory.Selection{ChangesACLs: true})}
 	command := &cobra.Command{
 		Use:   "apply FILE|DIR|-... --live | --bootstrap HOST:PORT",
 		Short: "Apply ACLs to a Kafka cluster",
@@ -103,7 +102,7 @@ func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
 	switch {
 	case len(names) == 0:
 		return errors.New("specify at least one file or directory, or - for standard input")
-	case !o.brokers.given():
+	case !o.Brokers.Given():
 		return errors.New("specify the Kafka cluster with --live or --bootstrap")
 	case o.sync.Owner == "" && (o.sync.Prune || o.sync.Adopt):
 		return errors.New("--prune and --adopt require --owner NAME, which determines the ACLs that may be removed")
@@ -112,7 +111,7 @@ func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
 			return fmt.Errorf("--owner: %w", err)
 		}
 	}
-	wanted, err := o.wanted(ctx, names)
+	wanted, err := o.ReadToApply(ctx, names, o.sync.Prune, o.allowEmpty)
 	if err != nil {
 		return err
 	}
@@ -122,7 +121,7 @@ func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
 
 // apply prints and makes the change that gives the brokers the wanted ACLs.
 func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
-	s, err := o.connect(ctx)
+	s, err := o.OpenSession(ctx)
 	if err != nil {
 		return err
 	}
@@ -131,27 +130,27 @@ func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 	if err != nil {
 		return err
 	}
-	o.keepEarlierNames(wanted, current)
-	open, known := s.config.AllowIfNone, true
+	o.KeepEarlierNames(wanted, current, o.sync.Owner)
+	open, known := s.Config.AllowIfNone, true
 	mayBeOpen := sync.OnceValue(func() bool {
-		open, known = s.allowIfNone(ctx, current)
+		open, known = s.AllowIfNone(ctx, current)
 		return open || !known
 	})
-	o.sync.ZooKeeper, o.sync.Harm = s.UsesZooKeeper(), o.harm(ctx, s, wanted.Inventory)
+	o.sync.ZooKeeper, o.sync.Harm = s.UsesZooKeeper(), o.Harm(ctx, s, wanted.Inventory)
 	plan := aclsync.Prepare(current, wanted.Bindings, o.consenting(), mayBeOpen)
-	if err := o.checkRemovals(ctx, plan); err != nil {
+	if err := o.CheckRemovals(ctx, plan); err != nil {
 		return err
 	}
 	// An unknown setting is shown as true, where a change has the most side effects.
-	config := access.Config{SuperUsers: s.config.SuperUsers, AllowIfNone: open || !known}
+	config := access.Config{SuperUsers: s.Config.SuperUsers, AllowIfNone: open || !known}
 	after, support := plan.After(), inventory.PartitionSupport{On: true}
 	if inventory.TouchesGrants(current, after) {
-		support = o.brokerSupport(ctx, s, inventory.PartitionSupport{})
+		support = o.BrokerSupport(ctx, s, inventory.PartitionSupport{})
 	}
 	if err := o.writeChanges(access.Compare(support.Index(current, config), support.Index(after, config)), o.output == "json", false); err != nil {
 		return err
 	}
-	o.selected().WarnOfSupport(support)
+	o.WarnOfSupport(support)
 	o.warnOfUnguarded(ctx, s, plan, current)
 	o.warnAbout(s, plan, known)
 	if config.AllowIfNone {
@@ -163,33 +162,12 @@ func (o *applyOptions) apply(ctx context.Context, wanted *inventory.Set) error {
 		// The plan is the same, but a rejected ACL can change what needs consent.
 		plan = aclsync.Prepare(current, wanted.Bindings, o.sync, mayBeOpen)
 		if err := plan.Apply(ctx, s); err != nil {
-			return fmt.Errorf("%w; part of the change may be applied, so run the command again", s.explain(err))
+			return fmt.Errorf("%w; part of the change may be applied, so run the command again", s.Explain(err))
 		}
 	}
 	unapplied := o.reportWithheld(plan)
-	_, err = fmt.Fprintf(o.Stderr, "%s: %s\n", s.name, o.summary(plan))
+	_, err = fmt.Fprintf(o.Stderr, "%s: %s\n", s.Name, o.summary(plan))
 	return errors.Join(err, unapplied)
-}
-
-// keepEarlierNames leaves out the principals of tokens if these Roles were applied to mesh identities alone, so
-// that upgrading Sluice in a pipeline grants nothing.
-func (o *applyOptions) keepEarlierNames(wanted *inventory.Set, current []access.Binding) {
-	if wanted.WithoutTokens == nil {
-		return
-	}
-	earlier, accounts := wanted.WithoutTokens()
-	exists := map[access.Binding]bool{}
-	for _, b := range current {
-		exists[b] = true
-	}
-	added := inventory.Without(wanted.Bindings, earlier)
-	applied := func(b access.Binding) bool {
-		return exists[b] && (o.sync.Owner == "" || exists[b.Receipt(o.sync.Owner)])
-	}
-	if len(added) > 0 && !slices.ContainsFunc(added, applied) && slices.ContainsFunc(earlier, func(b access.Binding) bool { return accounts[b.Principal] && exists[b] }) {
-		wanted.Bindings = earlier
-		o.Warn(fmt.Errorf("the brokers accept service account tokens, but these Roles were applied to mesh identities alone; to grant to %s too, pass --identity both or --identity token", added[0].Principal))
-	}
 }
 
 // reportWithheld warns of the ACLs that are withheld on purpose, and returns an error for those that
@@ -252,9 +230,9 @@ func patternList(patterns []access.Pattern) string {
 }
 
 // warnAbout prints what the change in permissions does not show.
-func (o *applyOptions) warnAbout(s *brokerSession, plan *aclsync.Plan, known bool) {
-	if s.undecided != nil {
-		o.Warn(fmt.Errorf("%w; the printed permissions assume that it does", s.undecided))
+func (o *applyOptions) warnAbout(s *aclinput.Session, plan *aclsync.Plan, known bool) {
+	if s.Undecided != nil {
+		o.Warn(fmt.Errorf("%w; the printed permissions assume that it does", s.Undecided))
 	}
 	if !known {
 		o.Warn(errors.New("the printed permissions assume allow.everyone.if.no.acl.found=true, because the brokers do not show its value"))
@@ -265,18 +243,18 @@ func (o *applyOptions) warnAbout(s *brokerSession, plan *aclsync.Plan, known boo
 	if at := slices.IndexFunc(plan.Remove, func(change aclsync.Change) bool { return change.Shared }); at >= 0 {
 		o.Warn(fmt.Errorf("ACLs that another owner also claims are kept, such as %q", plan.Remove[at].ACL))
 	}
-	if chosen := o.brokers.chosen; chosen != nil && len(plan.Add) > 0 && operator.ParentOf(chosen.Pods[0].Root).MayManageACLs {
+	if chosen := o.Brokers.Chosen; chosen != nil && len(plan.Add) > 0 && operator.ParentOf(chosen.Pods[0].Root).MayManageACLs {
 		o.Warn(fmt.Errorf("if this cluster has Strimzi's User Operator, it deletes the ACLs of all users that %s does not match", operators.IgnoredUsersVariable))
 	}
 }
 
 // warnOfUnguarded prints the topics on which a new partition grant may restrict no client.
-func (o *applyOptions) warnOfUnguarded(ctx context.Context, s *brokerSession, plan *aclsync.Plan, current []access.Binding) {
+func (o *applyOptions) warnOfUnguarded(ctx context.Context, s *aclinput.Session, plan *aclsync.Plan, current []access.Binding) {
 	topics := plan.Unguarded()
 	if len(topics) == 0 {
 		return
 	}
-	if open, known := s.allowIfNone(ctx, current); open || !known {
+	if open, known := s.AllowIfNone(ctx, current); open || !known {
 		o.Warn(fmt.Errorf("with allow.everyone.if.no.acl.found=true, %s stays open to all clients: only an ACL on the topic itself closes it, not one on a partition", patternList(topics)))
 	}
 }

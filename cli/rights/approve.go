@@ -14,7 +14,9 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
+	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/system/aclquery"
 )
 
 // checkApproval rejects all that looks as if it would narrow the grant of --request.
@@ -34,8 +36,8 @@ func checkApproval(flags *pflag.FlagSet, arguments []string) (err error) {
 }
 
 // findRequest returns an open request to a namespace, and whether the controller has several Kafka clusters.
-func findRequest(ctx context.Context, in kube.Cluster, owner, id string) (request *openRequest, several bool, err error) {
-	reader, err := connect(ctx, in)
+func findRequest(ctx context.Context, in kube.Cluster, owner, id string) (request *teamstatus.OpenRequest, several bool, err error) {
+	reader, err := aclinput.Connect(ctx, in)
 	if err != nil {
 		return nil, false, err
 	}
@@ -43,8 +45,8 @@ func findRequest(ctx context.Context, in kube.Cluster, owner, id string) (reques
 	if err != nil {
 		return nil, false, err
 	}
-	open := openRequests(status)
-	at := slices.IndexFunc(open, func(one openRequest) bool { return one.ID == id })
+	open := status.OpenRequests()
+	at := slices.IndexFunc(open, func(one teamstatus.OpenRequest) bool { return one.ID == id })
 	if at < 0 {
 		return nil, false, fmt.Errorf("namespace %s has no open request with the ID %q, which changes with the request; sluice acl status -n %[1]s shows the current IDs", owner, id)
 	}
@@ -53,14 +55,14 @@ func findRequest(ctx context.Context, in kube.Cluster, owner, id string) (reques
 
 // approve prints a Role and a binding for each service account in the request of --request.
 func (g *grantOptions) approve(ctx context.Context) error {
-	owner := cmp.Or(g.Namespace, g.connection.Cluster.Namespace())
-	request, several, err := findRequest(ctx, g.connection.Cluster, owner, g.request)
+	owner := cmp.Or(g.Namespace, g.Connection.Cluster.Namespace())
+	request, several, err := findRequest(ctx, g.Connection.Cluster, owner, g.request)
 	if err != nil {
 		return err
 	}
 	var manifests []string
 	for _, account := range slices.Sorted(maps.Keys(request.Accounts)) {
-		grant := kafkaroles.Grant{Namespace: owner, Subject: accountSubject(request.Namespace, account)}
+		grant := kafkaroles.Grant{Namespace: owner, Subject: aclquery.AccountSubject(request.Namespace, account)}
 		if several {
 			grant.Cluster = request.Cluster
 		}
@@ -71,7 +73,7 @@ func (g *grantOptions) approve(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("the request cannot be approved until namespace %s corrects it: %w", request.Namespace, err)
 		}
-		g.warnOfDefault(grant.Subject)
+		g.WarnOfDefault(grant.Subject)
 		manifests = append(manifests, manifest)
 	}
 	return g.writeManifest(strings.Join(manifests, "---\n"))

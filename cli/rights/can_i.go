@@ -1,37 +1,30 @@
 package rights
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/cli/app"
-	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/system/aclquery"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // canIOptions holds the flags of the can-i command.
 type canIOptions struct {
 	questionOptions
-	principal, as, host string
-	output              string
-	list                bool
-	// client is the object that --as names, and account its service account if that gives its principal.
-	client  objectref.Ref
-	account access.RoleSubject
-	// rejected is returned instead of a "yes" for a service account whose workload the brokers reject.
-	rejected error
-	// withoutMesh is true if --as resolved to a principal from anything but mesh identity.
-	withoutMesh bool
+	list bool
 }
 
 func canICommand(a *app.App) *cobra.Command {
 	q := &canIOptions{}
-	q.App, q.Asks = a, true
+	q.aclOptions = newOptions(a, inventory.Selection{Asks: true})
 	command := &cobra.Command{
 		Use:   "can-i produce|consume TOPIC | VERB RESOURCE NAME | run CLIENT | --list",
 		Short: "Check whether Kafka ACLs allow a client to do something",
@@ -88,7 +81,7 @@ Exit codes:
 	q.identityFlags(command)
 	flags := command.Flags()
 	flags.BoolVar(&q.list, "list", false, "list all permissions of the client")
-	flags.StringVar(&q.host, "host", "", "client IP `ADDRESS` as seen by the broker; 127.0.0.6 behind istio-proxy")
+	flags.StringVar(&q.Host, "host", "", "client IP `ADDRESS` as seen by the broker; 127.0.0.6 behind istio-proxy")
 	q.addClientFlags(command)
 	q.addRunFlags(command)
 	app.Choose(command, &q.output, "output", "o", "output format: `text|json`", "text", "json")
@@ -108,78 +101,80 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) (err error) {
 	if err := q.parseClient(); err != nil {
 		return err
 	}
-	if q.host != "" {
-		if q.host, err = access.Host(q.host); err != nil {
+	if q.Host != "" {
+		if q.Host, err = access.Host(q.Host); err != nil {
 			return fmt.Errorf("--host: %w", err)
 		}
 	}
-	isREST := restapi.Asked(request) != 0
-	switch {
-	case q.principal == "" && q.as == "" && q.brokers.given() && !q.list && !isREST:
-		result, err := q.queryBroker(ctx, request.Needs)
-		if err != nil {
-			return err
-		}
-		return q.finish(result)
-	case (q.principal == "") == (q.as == ""):
+	switch q.REST = restapi.Asked(request); {
+	case q.Principal == "" && q.As == "" && q.Brokers.Given() && !q.list && q.REST == 0:
+		return q.finish(q.QueryBroker(ctx, request.Needs))
+	case (q.Principal == "") == (q.As == ""):
 		return errNoClient
 	}
-	ctx = withFallback(ctx, &q.connection, q.Namespace, q.client.Namespace)
-	if isREST {
-		return q.answerREST(ctx, request)
+	ctx = q.WithFallback(ctx, q.Namespace, q.Client.Namespace)
+	read, answer := q.ReadWithClient, q.CanI
+	if q.REST != 0 {
+		read, answer = q.ReadREST, q.CanCall
 	}
-	all, err := q.loadFor(ctx)
+	all, err := read(ctx)
 	if err != nil {
 		return err
 	}
-	principal, err := q.resolvePrincipal(all)
+	if !q.list {
+		return q.finish(answer(ctx, all, request))
+	}
+	permissions, err := q.Permissions(all)
 	if err != nil {
 		return err
 	}
-	if q.list {
-		return q.listPermissions(all, principal)
-	}
-	if request, err = q.requestOf(ctx, all.Inventory, request); err != nil {
-		return err
-	}
-	if err := q.settleAnswer(all, principal, request); err != nil {
-		return err
-	}
-	result, err := q.answer(all, principal, request)
-	if err != nil {
-		return err
-	}
-	if result.Answer == yes && q.rejected != nil {
-		return q.rejected
-	}
-	if result.Answer == no {
-		q.printWarnings(all)
-		q.warnOfOwnConnectors(ctx, all, principal, request)
-	}
-	return q.finish(result)
+	return q.writeChanges(permissions, q.output == "json", true)
 }
 
-func (q *canIOptions) finish(result canIResult) error {
+// checkList rejects what would narrow the question of can-i --list.
+func (q *canIOptions) checkList(arguments []string) error {
+	if len(arguments) > 0 || q.Partition != "" || q.Host != "" {
+		return errors.New("--list takes no verb, resource, --partition or --host")
+	}
+	return q.checkFlags("")
+}
+
+func (q *canIOptions) finish(result aclquery.Result, err error) error {
+	if err != nil {
+		return err
+	}
 	if err := q.write(result); err != nil {
 		return err
 	}
-	if result.Answer != yes {
+	if result.Answer != aclquery.Yes {
 		return app.Exit(app.ExitFindings, nil)
 	}
 	return nil
 }
 
-// settleAnswer returns an error if the answer of can-i depends on hidden or uncertain ACLs.
-func (q *canIOptions) settleAnswer(all *inventory.Set, principal string, request access.Request) error {
-	if !all.Decides(request)(principal) {
-		return fmt.Errorf("the answer for %s is unknown: %w", principal, all.Hidden)
+func (q *canIOptions) write(result aclquery.Result) error {
+	if q.output == "json" {
+		return app.WriteJSON(q.Stdout, result)
 	}
-	who := access.Requester{Principal: principal, Host: q.host}
-	if q.host == "" && all.Proxied {
-		who.Host = pods.ProxyAddress
+	style := q.OutputStyle()
+	lead := style.Good(result.Answer + ":")
+	if result.Answer == aclquery.No {
+		lead = style.Bad(result.Answer + ":")
 	}
-	return all.Settle(func(variant *inventory.Set) string {
-		index := variant.Index()
-		return fmt.Sprint(access.Allowed(index.Checks(who, request)), who.Host == "" && index.DecidingHost(principal, request) != "")
-	})
+	if _, err := fmt.Fprintf(q.Stdout, "%s %s\n", lead, cmp.Or(result.Principal, "this client")); err != nil {
+		return err
+	}
+	rows := make([][]string, len(result.Because))
+	for i, one := range result.Because {
+		mark := " ok"
+		if !one.Allowed {
+			mark = " NO"
+		}
+		rows[i] = []string{mark, one.Need.String(), one.Reason}
+	}
+	if err := q.WriteTable(nil, rows); err != nil {
+		return err
+	}
+	_, err := io.WriteString(q.Stdout, app.Notes(result.Assumptions, result.Fix))
+	return err
 }

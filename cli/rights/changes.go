@@ -6,6 +6,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/aclquery"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
@@ -13,20 +14,20 @@ import (
 // with identical permissions, or identical changes to them.
 type changeJSON struct {
 	Principals []string `json:"principals"`
-	addresses
+	aclquery.Addresses
 	Rights []permissionJSON `json:"rights"`
 	// Inherits is true if the item of User:* applies to the names that nothing in Rights matches.
 	Inherits bool `json:"inherits,omitempty"`
 }
 
 type permissionJSON struct {
-	pattern
+	aclquery.Pattern
 	// Operations is set by who-can. Gained and Lost are set by acl diff.
 	Operations []string `json:"operations,omitempty"`
 	Gained     []string `json:"gained,omitempty"`
 	Lost       []string `json:"lost,omitempty"`
 	// But lists the patterns that are excluded.
-	But []pattern `json:"but,omitempty"`
+	But []aclquery.Pattern `json:"but,omitempty"`
 	// Deletes is "topic" or "records" if Delete stands for only one of them.
 	Deletes access.Deletion `json:"deletes,omitempty"`
 	// Usage covers the operations in Lost. It is set by acl diff --prometheus.
@@ -36,25 +37,6 @@ type permissionJSON struct {
 type usageJSON struct {
 	Operations []string `json:"operations"`
 	aclusage.Answer
-}
-
-type pattern struct {
-	Resource string `json:"resource"`
-	Name     string `json:"name"`
-	Pattern  string `json:"pattern"`
-	// Partition is set if Name is TOPIC#N.
-	Partition *int32 `json:"partition,omitempty"`
-}
-
-func patternOf(p access.Pattern) pattern {
-	out := pattern{Resource: p.Resource.Word(), Name: p.Name, Pattern: "literal"}
-	if p.Prefixed {
-		out.Pattern = "prefixed"
-	}
-	if partition, ok := p.Partition(); ok {
-		out.Partition = &partition.Number
-	}
-	return out
 }
 
 // namesOf returns the name of each operation in the set.
@@ -75,21 +57,21 @@ func (r *aclOptions) writeChanges(changes []access.Change, asJSON, whole bool) e
 func (r *aclOptions) writeMarked(changes []aclusage.Change, asJSON, whole bool) error {
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	for _, change := range changes {
-		from := addresses{change.From.Only, change.From.But}
+		from := aclquery.Addresses{From: change.From.Only, NotFrom: change.From.But}
 		if !asJSON {
 			if err := r.printChange(change, from, whole); err != nil {
 				return err
 			}
 			continue
 		}
-		item := changeJSON{Principals: change.Principals, addresses: from, Rights: []permissionJSON{}, Inherits: change.Inherits}
+		item := changeJSON{Principals: change.Principals, Addresses: from, Rights: []permissionJSON{}, Inherits: change.Inherits}
 		for i, one := range change.Rights {
-			right := permissionJSON{pattern: patternOf(one.On), Gained: namesOf(one.Gained), Lost: namesOf(one.Lost), Deletes: one.Deletes}
+			right := permissionJSON{Pattern: aclquery.PatternOf(one.On), Gained: namesOf(one.Gained), Lost: namesOf(one.Lost), Deletes: one.Deletes}
 			if whole {
 				right.Operations, right.Gained = right.Gained, nil
 			}
 			for _, but := range one.But {
-				right.But = append(right.But, patternOf(but))
+				right.But = append(right.But, aclquery.PatternOf(but))
 			}
 			for _, part := range change.Lost[i] {
 				right.Usage = append(right.Usage, usageJSON{namesOf(part.Operations), part.Answer})
@@ -106,7 +88,7 @@ func (r *aclOptions) writeMarked(changes []aclusage.Change, asJSON, whole bool) 
 	return nil
 }
 
-func (r *aclOptions) printChange(change aclusage.Change, from addresses, whole bool) error {
+func (r *aclOptions) printChange(change aclusage.Change, from aclquery.Addresses, whole bool) error {
 	style, who := r.OutputStyle(), inventory.Abbreviate(change.Principals)
 	if where := from.String(); where != "" {
 		who += ", " + where

@@ -40,7 +40,7 @@ func (w *aclWriter) formFlag(command *cobra.Command, forms ...string) {
 }
 
 func aclConvert(a *app.App) *cobra.Command {
-	w := &aclWriter{aclOptions: aclOptions{App: a}}
+	w := &aclWriter{aclOptions: newOptions(a, inventory.Selection{})}
 	command := &cobra.Command{
 		Use:   "convert [FILE|DIR|-...]",
 		Short: "Convert ACLs to another format",
@@ -73,10 +73,10 @@ Exit codes:
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
 			var all *inventory.Set
 			var err error
-			if len(arguments) == 0 && !w.brokers.given() {
-				all, err = w.loadFromCluster(ctx)
+			if len(arguments) == 0 && !w.Brokers.Given() {
+				all, err = w.ReadCluster(ctx)
 			} else {
-				all, err = w.read(ctx, arguments, w.brokers.given())
+				all, err = w.ReadACLs(ctx, arguments, w.Brokers.Given())
 			}
 			if err != nil {
 				return err

@@ -13,6 +13,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
@@ -25,7 +26,8 @@ func readBack(t *testing.T, text string) []access.Binding {
 		t.Fatal(err)
 	}
 	a := &app.App{Stderr: &app.Screen{Writer: io.Discard}, Stdout: &app.Screen{Writer: io.Discard}, ContextRead: map[string]*document.File{}, Warned: map[string]bool{}}
-	all, err := (&aclOptions{App: a, Selection: inventory.Selection{TrustDomain: "cluster.local"}}).read(t.Context(), []string{file}, false)
+	reader := aclinput.New(a, inventory.Selection{TrustDomain: "cluster.local"})
+	all, err := reader.ReadACLs(t.Context(), []string{file}, false)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 func (r *diffOptions) diff(ctx context.Context, arguments []string, asJSON bool) error {
-	switch live := r.brokers.given(); {
+	switch live := r.Brokers.Given(); {
 	case live && len(arguments) != 1:
 		return errors.New("with --live or --bootstrap, specify exactly one set of ACLs to compare with the broker's")
 	case !live && len(arguments) != 2:
@@ -22,11 +22,11 @@ func (r *diffOptions) diff(ctx context.Context, arguments []string, asJSON bool)
 	if err != nil {
 		return err
 	}
-	before, err := r.read(ctx, arguments[:1], false)
+	before, err := r.ReadACLs(ctx, arguments[:1], false)
 	if err != nil {
 		return err
 	}
-	after, err := r.read(ctx, arguments[1:], r.brokers.given())
+	after, err := r.ReadACLs(ctx, arguments[1:], r.Brokers.Given())
 	if err == nil && client != nil {
 		err = r.readTraffic(ctx, client, before, after)
 	}
@@ -38,7 +38,7 @@ func (r *diffOptions) diff(ctx context.Context, arguments []string, asJSON bool)
 
 // compare prints the differences.
 func (r *diffOptions) compare(before, after *inventory.Set, asJSON bool) error {
-	difference, err := r.selected().Compare(before, after, r.traffic)
+	difference, err := r.Compare(before, after, r.traffic)
 	if err != nil {
 		return err
 	}

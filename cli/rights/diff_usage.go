@@ -39,7 +39,7 @@ func (r *diffOptions) counters() (*counters.Client, error) {
 		return nil, err
 	case client == nil && (r.failOn == string(aclusage.InUse) || r.assumeIdle):
 		return nil, errors.New("--fail-on in-use and --assume-idle need --prometheus URL")
-	case client != nil && r.brokers.given():
+	case client != nil && r.Brokers.Given():
 		return nil, errors.New("--prometheus needs OLD and NEW: with --live or --bootstrap the brokers are the new set, so a revocation would show as a gain; pass the output of kafka-acls.sh --list as OLD")
 	}
 	return client, nil

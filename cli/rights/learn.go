@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/learn"
 	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // learnOptions holds the flags of the acl learn command.
@@ -21,7 +22,7 @@ type learnOptions struct {
 }
 
 func aclLearn(a *app.App) *cobra.Command {
-	l := &learnOptions{aclWriter: aclWriter{aclOptions: aclOptions{App: a}}}
+	l := &learnOptions{aclWriter: aclWriter{aclOptions: newOptions(a, inventory.Selection{})}}
 	command := &cobra.Command{
 		Use:   "learn LOG|-...",
 		Short: "Write least-privilege Roles or ACLs from authorizer logs",

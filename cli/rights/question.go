@@ -3,6 +3,7 @@ package rights
 import (
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
@@ -26,19 +27,14 @@ const (
 // questionOptions holds the flags of the commands that take VERB RESOURCE NAME.
 type questionOptions struct {
 	aclOptions
-	clientFlags
-	// runs is the workload of "run", whose configuration determines the request.
-	runs objectref.Ref
 	// anyClient is true for who-can, which has no "run", and where the group is optional.
 	anyClient bool
-	// to is the address of a listener, or of a REST API.
-	to            app.Address
-	warnedOfStale bool
+	output    string
 }
 
 // parseQuestion parses the positional arguments. The request is empty if they name a workload.
 func (q *questionOptions) parseQuestion(arguments []string) (access.Request, error) {
-	if len(arguments) == 0 {
+	if q.DefaultNamespace = q.Namespace; len(arguments) == 0 {
 		return access.Request{}, errNoQuestion
 	}
 	verb := strings.ToLower(arguments[0])
@@ -51,7 +47,7 @@ func (q *questionOptions) parseQuestion(arguments []string) (access.Request, err
 	case verb == run && !q.anyClient && len(arguments) == 2:
 		return q.requestOfArgument(arguments[1])
 	case verb == run && !q.anyClient:
-		return q.requestBy(nothingSet)
+		return q.Request()
 	case verb != produce && verb != consume:
 		return q.readNeeds(arguments)
 	}
@@ -60,13 +56,13 @@ func (q *questionOptions) parseQuestion(arguments []string) (access.Request, err
 	case !ok:
 		return access.Request{}, fmt.Errorf("%s takes exactly one topic", verb)
 	case verb == produce:
-		q.writes = []string{topic}
-	case len(q.groups) > 1 || len(q.groups) == 0 && !q.anyClient:
+		q.Produces = []string{topic}
+	case len(q.Groups) > 1 || len(q.Groups) == 0 && !q.anyClient:
 		return access.Request{}, errors.New("specify the consumer group with --group; for a consumer without a group, use: read topic " + topic)
 	default:
-		q.reads = []string{topic}
+		q.Consumes = []string{topic}
 	}
-	return q.requestBy(nothingSet)
+	return q.Request()
 }
 
 var errNoQuestion = errors.New("specify an operation, a resource type and a name, for example: read topic orders, or produce orders")
@@ -74,13 +70,13 @@ var errNoQuestion = errors.New("specify an operation, a resource type and a name
 // checkFlags rejects the flags that a verb does not use.
 func (q *questionOptions) checkFlags(verb string) error {
 	switch {
-	case verb == run && q.partition != "":
+	case verb == run && q.Partition != "":
 		return errors.New("with run, name a partition as in --consume 'orders#3' instead of with --partition")
 	case verb == run:
 		return nil
-	case len(q.reads)+len(q.writes) > 0 || q.application != "" || q.alias != "":
+	case len(q.Consumes)+len(q.Produces) > 0 || q.Application != "" || q.Alias != "":
 		return errors.New("--consume, --produce, --application-id and --alias can only be used with run")
-	case len(q.groups) > 0 && verb != consume, q.transactionalID != "" && verb != produce:
+	case len(q.Groups) > 0 && verb != consume, q.TransactionalID != "" && verb != produce:
 		return errors.New("--group can only be used with consume and run, and --transactional-id with produce and run")
 	default:
 		return nil
@@ -148,7 +144,7 @@ func (q *questionOptions) readNeeds(arguments []string) (request access.Request,
 	}
 	for operation := range operations.Each() {
 		need := []access.Requirement{{Operation: operation, Pattern: on}}
-		if err := q.narrow(need); err != nil {
+		if err := q.Narrow(need); err != nil {
 			return request, err
 		}
 		request.Needs = append(request.Needs, need[0])
@@ -218,4 +214,39 @@ func (q *questionOptions) completeQuestion(_ *cobra.Command, arguments []string,
 		words = resourceWords(operations)
 	}
 	return slices.DeleteFunc(words, func(word string) bool { return !strings.HasPrefix(word, typed) }), cobra.ShellCompDirectiveNoFileComp
+}
+
+// requestOfArgument interprets the argument of run as a workload, or as a properties file if such a
+// file exists.
+func (q *questionOptions) requestOfArgument(client string) (access.Request, error) {
+	if object, err := objectref.Parse(client, q.Namespace); err == nil && object.IsWorkload() && !exists(client) {
+		q.Runs = object
+		return access.Request{}, nil
+	}
+	data, err := app.ReadFile(client)
+	if err != nil {
+		return access.Request{}, err
+	}
+	return q.RequestOfFile(client, data)
+}
+
+// exists reports whether a file or directory exists.
+func exists(file string) bool {
+	_, err := os.Stat(file)
+	return err == nil
+}
+
+func (q *questionOptions) addClientFlags(command *cobra.Command) {
+	flags := command.Flags()
+	flags.StringArrayVar(&q.Groups, "group", nil, "consumer `GROUP` (repeatable with run)")
+	flags.StringVar(&q.TransactionalID, "transactional-id", "", "the producer's transactional `ID`, if any")
+}
+
+// addRunFlags adds the flags of "run".
+func (q *questionOptions) addRunFlags(command *cobra.Command) {
+	flags := command.Flags()
+	flags.StringArrayVar(&q.Consumes, "consume", nil, "with run: a `TOPIC` that the client reads (repeatable)")
+	flags.StringArrayVar(&q.Produces, "produce", nil, "with run: a `TOPIC` that the client writes (repeatable)")
+	flags.StringVar(&q.Application, "application-id", "", "with run: the Kafka Streams application `ID` (application.id)")
+	flags.StringVar(&q.Alias, "alias", "", "with run: `NAME` of the cluster to check, as aliased in the MirrorMaker configuration")
 }

@@ -10,11 +10,10 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
+	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube"
 )
@@ -69,31 +68,6 @@ Exit codes:
 	return command
 }
 
-// statusResult is the JSON output of acl status.
-type statusResult struct {
-	Namespace string           `json:"namespace"`
-	Bindings  []teamstatus.Row `json:"bindings"`
-	Requests  []openRequest    `json:"requests"`
-	// MoreRequests counts those that are only shown once others are answered.
-	MoreRequests int `json:"moreRequests,omitempty"`
-	// Access maps each Kafka cluster to the permissions on the namespace's names, by who granted them.
-	Access map[string][]teamstatus.Grants `json:"access,omitempty"`
-	// Delegated maps each Kafka cluster to the names that the namespace may grant.
-	Delegated map[string][]string `json:"delegated"`
-	// Revoking counts the revoked ACLs that Kafka still has.
-	Revoking int `json:"revoking"`
-	// Current is false if the Roles and bindings could not be compared with the status.
-	Current bool `json:"current"`
-	// Unknown lists the reasons why the result may be incomplete.
-	Unknown []string `json:"unknown,omitempty"`
-}
-
-type openRequest struct {
-	ID      string `json:"id"`
-	Cluster string `json:"cluster"`
-	teamstatus.Request
-}
-
 const statusPoll = time.Second
 
 func (s *statusOptions) run(ctx context.Context, names []string) error {
@@ -105,12 +79,12 @@ func (s *statusOptions) run(ctx context.Context, names []string) error {
 			names[i] = rest
 		}
 	}
-	reader, err := connect(ctx, s.cluster)
+	reader, err := aclinput.Connect(ctx, s.cluster)
 	if err != nil {
 		return err
 	}
 	s.Namespace = cmp.Or(s.Namespace, s.cluster.Namespace())
-	result, err := s.read(ctx, reader, names)
+	result, err := teamstatus.ReadReport(ctx, reader, s.Namespace, names)
 	if err != nil {
 		return err
 	}
@@ -122,7 +96,7 @@ func (s *statusOptions) run(ctx context.Context, names []string) error {
 		s.Warn(err)
 	}
 	// The API server may be unavailable for a moment.
-	for end := time.Now().Add(s.timeout); s.wait && (err != nil || !result.isFinal()); result, err = s.read(ctx, reader, names) {
+	for end := time.Now().Add(s.timeout); s.wait && (err != nil || !isFinal(result)); result, err = teamstatus.ReadReport(ctx, reader, s.Namespace, names) {
 		if time.Now().After(end) {
 			s.Warn(fmt.Errorf("stopped waiting after %s", s.timeout))
 			break
@@ -136,76 +110,15 @@ func (s *statusOptions) run(ctx context.Context, names []string) error {
 	if err == nil {
 		err = s.write(result)
 	}
-	if err == nil && result.exitCode() != app.ExitOK {
-		return app.Exit(result.exitCode(), nil)
+	if err == nil && exitCode(result) != app.ExitOK {
+		return app.Exit(exitCode(result), nil)
 	}
 	return err
 }
 
-func connect(ctx context.Context, to kube.Cluster) (client.Reader, error) {
-	config, err := to.Config()
-	if err == nil {
-		err = kube.Ping(ctx, config)
-	}
-	if err != nil {
-		return nil, err
-	}
-	config.Timeout = kube.RequestTimeout
-	return kube.NewClient(config)
-}
-
-func (s *statusOptions) read(ctx context.Context, reader client.Reader, names []string) (*statusResult, error) {
-	status, err := teamstatus.Read(ctx, reader, s.Namespace)
-	if err != nil {
-		return nil, err
-	}
-	objects, err := teamstatus.ReadObjects(ctx, reader, s.Namespace)
-	if err != nil && !apierrors.IsForbidden(err) {
-		return nil, err
-	}
-	result := &statusResult{
-		Namespace: s.Namespace, Bindings: append([]teamstatus.Row{}, status.Review(objects, names, time.Now())...),
-		Requests: openRequests(status), Access: map[string][]teamstatus.Grants{}, Delegated: map[string][]string{}, Current: objects != nil,
-	}
-	if len(status.Clusters) == 0 {
-		result.Unknown = append(result.Unknown, fmt.Sprintf("the Roles controller has reported nothing for namespace %s; check the name, and that the controller runs", s.Namespace))
-	}
-	for i := range status.Clusters {
-		c := &status.Clusters[i]
-		if result.Revoking += c.Revoking; len(c.Delegated) > 0 {
-			result.Delegated[c.Name] = c.Delegated
-		}
-		if result.MoreRequests += c.MoreRequests; len(c.Owned) > 0 && len(names) == 0 {
-			result.Access[c.Name] = append([]teamstatus.Grants{}, c.Access...)
-		}
-		if err := c.CheckComplete(s.Namespace, time.Now()); err != nil {
-			result.Unknown = append(result.Unknown, "revoked access may still work, and there may be other grants and requests, because "+err.Error())
-		}
-		if c.Truncated && len(names) == 0 {
-			result.Unknown = append(result.Unknown, "the status has no room for all bindings on Kafka cluster "+c.Name)
-		}
-	}
-	return result, nil
-}
-
-func openRequests(status *teamstatus.Status) []openRequest {
-	all := []openRequest{}
-	for i := range status.Clusters {
-		c := &status.Clusters[i]
-		for _, request := range c.Requests {
-			all = append(all, openRequest{request.ID(c.Name), c.Name, request})
-		}
-	}
-	return all
-}
-
-func (r *statusResult) has(states ...teamstatus.State) bool {
-	return slices.ContainsFunc(r.Bindings, func(row teamstatus.Row) bool { return slices.Contains(states, row.State) })
-}
-
-func (r *statusResult) exitCode() int {
+func exitCode(r *teamstatus.Report) int {
 	switch {
-	case r.has(teamstatus.Refused, teamstatus.PartlyApplied, teamstatus.Requested):
+	case r.Has(teamstatus.Refused, teamstatus.PartlyApplied, teamstatus.Requested):
 		return app.ExitFindings
 	case r.Revoking+len(r.Unknown) > 0 || slices.ContainsFunc(r.Bindings, func(row teamstatus.Row) bool { return row.State != teamstatus.Applied }):
 		return app.ExitUnusable
@@ -215,6 +128,6 @@ func (r *statusResult) exitCode() int {
 }
 
 // isFinal reports whether waiting is of no further use.
-func (r *statusResult) isFinal() bool {
-	return r.exitCode() == app.ExitOK || !r.has(teamstatus.Pending) && slices.ContainsFunc(r.Bindings, func(row teamstatus.Row) bool { return row.Failed })
+func isFinal(r *teamstatus.Report) bool {
+	return exitCode(r) == app.ExitOK || !r.Has(teamstatus.Pending) && slices.ContainsFunc(r.Bindings, func(row teamstatus.Row) bool { return row.Failed })
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 )
 
-func (s *statusOptions) write(result *statusResult) error {
+func (s *statusOptions) write(result *teamstatus.Report) error {
 	for _, text := range result.Unknown {
 		s.Warn(errors.New(printable(text)))
 	}
@@ -80,7 +80,7 @@ func (s *statusOptions) describeAccess(out *strings.Builder, cluster string, all
 	}
 }
 
-func (s *statusOptions) describeRequests(out *strings.Builder, result *statusResult) {
+func (s *statusOptions) describeRequests(out *strings.Builder, result *teamstatus.Report) {
 	for i := range result.Requests {
 		request := &result.Requests[i]
 		fmt.Fprintf(out, "\nRoleBinding %s requests on Kafka cluster %s:\n", printable(request.Namespace+"/"+request.Binding), printable(request.Cluster))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -13,10 +14,12 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/system/aclquery"
+	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 func aclTranslate(a *app.App) *cobra.Command {
-	w := &aclWriter{aclOptions: aclOptions{App: a}}
+	w := &aclWriter{aclOptions: newOptions(a, inventory.Selection{})}
 	var kafkaUsers bool
 	command := &cobra.Command{
 		Use:   "translate OLD NEW... | --kafka-users [OLD NEW...]",
@@ -80,19 +83,19 @@ func (w *aclWriter) translate(ctx context.Context, arguments []string) error {
 	if err != nil {
 		return err
 	}
-	all, err := w.load(ctx)
+	all, err := w.ReadAny(ctx)
 	if err != nil {
 		return err
 	}
-	w.printWarnings(all)
+	w.PrintWarnings(all)
 	index := all.Index()
 	names := map[string]string{}
 	for _, m := range moves {
-		old, err := knownPrincipal(index, m.from)
+		old, err := aclquery.KnownPrincipal(index, m.From)
 		if err != nil {
 			return err
 		}
-		names[old] = m.to
+		names[old] = m.To
 	}
 	if !all.Proxied && w.losesHosts(index, names) {
 		return app.Exit(app.ExitFindings, nil)
@@ -129,20 +132,20 @@ func (w *aclWriter) losesHosts(index *access.Index, names map[string]string) (lo
 }
 
 // parseMoves parses OLD NEW argument pairs. With repeatOld, one principal may have several successors.
-func parseMoves(arguments []string, repeatOld bool) (moves []move, err error) {
+func parseMoves(arguments []string, repeatOld bool) (moves []aclquery.Move, err error) {
 	if len(arguments) == 0 || len(arguments)%2 != 0 {
 		return nil, errors.New("specify principals in pairs: OLD NEW")
 	}
 	var all []string
 	for i := 0; i < len(arguments); i += 2 {
-		next := move{arguments[i], withType(arguments[i+1])}
-		if !repeatOld || !slices.ContainsFunc(moves, func(m move) bool { return m.from == next.from }) {
-			all = append(all, next.from)
+		next := aclquery.Move{From: arguments[i], To: aclquery.WithType(arguments[i+1])}
+		if !repeatOld || !slices.ContainsFunc(moves, func(m aclquery.Move) bool { return m.From == next.From }) {
+			all = append(all, next.From)
 		}
-		moves, all = append(moves, next), append(all, next.to)
+		moves, all = append(moves, next), append(all, next.To)
 	}
 	for i, name := range all {
-		if err := validatePrincipal(name); err != nil {
+		if err := aclquery.ValidatePrincipal(name); err != nil {
 			return nil, err
 		}
 		if slices.Contains(all[:i], name) {
@@ -152,13 +155,33 @@ func parseMoves(arguments []string, repeatOld bool) (moves []move, err error) {
 	return moves, nil
 }
 
-// knownPrincipal returns the spelling of a principal that has ACLs. Those that were added for a SPIFFE
-// ID without a type can be moved to the right principal.
-func knownPrincipal(index *access.Index, written string) (string, error) {
-	for _, principal := range []string{written, withType(written)} {
-		if slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == principal && !b.IsReceipt() }) {
-			return principal, nil
+// translateToRoles prints the Roles for the pairs of arguments and, if kafkaUsers is set, for the KafkaUsers.
+func (w *aclWriter) translateToRoles(ctx context.Context, arguments []string, kafkaUsers bool) (err error) {
+	if kafkaUsers && w.Brokers.Given() {
+		return errors.New("--kafka-users reads the KafkaUsers of the cluster or of -f, not the brokers; remove --live or --bootstrap")
+	}
+	var moves []aclquery.Move
+	if len(arguments) > 0 || !kafkaUsers {
+		if moves, err = parseMoves(arguments, true); err != nil {
+			return err
 		}
 	}
-	return "", fmt.Errorf("no ACLs found for %s", withType(written))
+	all, err := w.ReadWithClients(ctx)
+	if err != nil {
+		return err
+	}
+	result, err := w.Translate(all, moves, kafkaUsers)
+	if err != nil {
+		return err
+	}
+	for _, why := range result.Omitted {
+		w.Complain(why)
+	}
+	for _, note := range inventory.Texts(result.Notes) {
+		w.Warn(errors.New(note))
+	}
+	if _, err := io.WriteString(w.Stdout, strings.Join(result.Manifests, "---\n")); err != nil || len(result.Omitted) == 0 {
+		return err
+	}
+	return app.Exit(app.ExitFindings, nil)
 }

@@ -1,5 +1,6 @@
 // Package cli groups the code behind the commands in the public cli packages.
 //
 //   - app holds what they share: streams, common flags, inputs and their environments, and exit codes.
+//   - aclinput loads the system that the flags of an ACL command name.
 //   - export writes the cluster state for sluice context export and --context.
 package cli

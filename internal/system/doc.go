@@ -11,5 +11,6 @@
 //   - pipeline reviews one object: it patches it, and evaluates the rules.
 //   - graph connects the clients and servers.
 //   - inventory has the Kafka clusters and their ACL sources.
+//   - aclquery answers can-i, who-can and the other questions about them.
 //   - memo lets a derived system reuse what a change cannot affect.
 package system

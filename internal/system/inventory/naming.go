@@ -45,7 +45,7 @@ func (sel *Selection) identity(all *Set, namespace string) (names satoken.Identi
 	}
 }
 
-// noteIdentity sets Set.WithoutTokens, or warns if the controller leaves out the tokens that the brokers accept.
+// noteIdentity sets Set.withoutTokens, or warns if the controller leaves out the tokens that the brokers accept.
 func (sel *Selection) noteIdentity(all *Set, target kafkaroles.Target, declared []access.Binding) {
 	inv := all.Inventory
 	names, inferred := sel.identity(all, target.Namespace)
@@ -53,7 +53,7 @@ func (sel *Selection) noteIdentity(all *Set, target kafkaroles.Target, declared 
 		sel.Notify(fmt.Errorf("the brokers accept service account tokens, but the controller grants only to mesh identities; to change that, set identity: %s in rbacSync.clusters", offered))
 	}
 	if inferred && names.HasTokens() {
-		all.WithoutTokens = func() ([]access.Binding, map[string]bool) {
+		all.withoutTokens = func() ([]access.Binding, map[string]bool) {
 			byMesh, _ := sel.AccountNaming(all, target.Namespace) // roleTarget has returned its error
 			accounts := map[string]bool{}
 			target.Also, target.Account = nil, func(namespace, name string) string {
@@ -86,4 +86,25 @@ func (sel *Selection) AccountNaming(all *Set, kafkaNamespace string) (func(names
 	return func(namespace, name string) string {
 		return "User:" + identity.ID{TrustDomain: cmp.Or(sel.TrustDomain, rolesconfig.DefaultTrustDomain), Namespace: namespace, Account: name}.String()
 	}, nil
+}
+
+// KeepEarlierNames leaves out the principals of tokens if these Roles were applied to mesh identities alone, so
+// that upgrading Sluice in a pipeline grants nothing.
+func (sel *Selection) KeepEarlierNames(wanted *Set, current []access.Binding, owner string) {
+	if wanted.withoutTokens == nil {
+		return
+	}
+	earlier, accounts := wanted.withoutTokens()
+	exists := map[access.Binding]bool{}
+	for _, b := range current {
+		exists[b] = true
+	}
+	added := Without(wanted.Bindings, earlier)
+	applied := func(b access.Binding) bool {
+		return exists[b] && (owner == "" || exists[b.Receipt(owner)])
+	}
+	if len(added) > 0 && !slices.ContainsFunc(added, applied) && slices.ContainsFunc(earlier, func(b access.Binding) bool { return accounts[b.Principal] && exists[b] }) {
+		wanted.Bindings = earlier
+		sel.Notify(fmt.Errorf("the brokers accept service account tokens, but these Roles were applied to mesh identities alone; to grant to %s too, pass --identity both or --identity token", added[0].Principal))
+	}
 }

@@ -46,9 +46,9 @@ type Set struct {
 	isComplete  func(principal string) bool
 	showsAllOn  func(access.Pattern) bool
 	showsDenies bool
-	// WithoutTokens is set if Bindings has the principals of tokens only because the brokers have such a
+	// withoutTokens is set if Bindings has the principals of tokens only because the brokers have such a
 	// listener. It returns Bindings as they would be without it, and the mesh identities that Roles name.
-	WithoutTokens func() (acls []access.Binding, accounts map[string]bool)
+	withoutTokens func() (acls []access.Binding, accounts map[string]bool)
 	// Management is that of the Kafka cluster, once Roles are read. ofRoles is the range of their ACLs in
 	// Bindings, and unwritten has them instead if the controller may not write them.
 	Management Management

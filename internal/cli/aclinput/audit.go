@@ -1,4 +1,4 @@
-package rights
+package aclinput
 
 import (
 	"context"
@@ -22,15 +22,15 @@ import (
 // AuditACLs reads the ACLs of each Kafka cluster for the audit's graph, from the same sources as
 // can-i. It is a cluster.ACLReader.
 func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, fromBrokers bool) ([]flow.Source, error) {
-	inv, unread := loadCluster(ctx, a, connection, system.Wanted{})
+	inv, unread := (&Reader{App: a, Connection: *connection}).loadCluster(ctx, system.Wanted{})
 	if inv.State == nil {
 		return nil, unread
 	}
 	clusters := slices.DeleteFunc(slices.Clone(inv.Clusters), func(c *inventory.Cluster) bool { return len(podsOf(c)) == 0 })
 	sources := make([]flow.Source, len(clusters))
 	for i, one := range clusters {
-		r := &aclOptions{App: a, connection: *connection, brokers: brokerFlags{live: true}}
-		r.Selection = inventory.Selection{Cluster: one.String(), Asks: true, Weighs: true}
+		r := New(a, inventory.Selection{Cluster: one.String(), Asks: true, Weighs: true})
+		r.Connection, r.Brokers.Live = *connection, true
 		source := &sources[i]
 		*source = describeCluster(one, inv.MeshNaming(one))
 		if source.Open || source.Unknown != "" {
@@ -84,8 +84,8 @@ func describeCluster(c *inventory.Cluster, naming rolesconfig.Naming) flow.Sourc
 	return source
 }
 
-func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error {
-	if err := r.findBrokers(ctx); err != nil {
+func (r *Reader) addLiveACLs(ctx context.Context, source *flow.Source) error {
+	if err := r.FindBrokers(ctx); err != nil {
 		return err
 	}
 	all := &inventory.Set{}
@@ -96,7 +96,7 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 	source.Live, source.ACLs, source.Config, source.Notes = true, all.Bindings, all.Config, inventory.Texts(slices.Concat(all.Doubts, all.Warnings))
 	source.PartitionACLs = all.Partitions.Answer()
 	if found := operator.FindUnreadable(all.Bindings); found.Count > 0 {
-		has, err := r.brokers.chosen.HasUserOperator(ctx)
+		has, err := r.Brokers.Chosen.HasUserOperator(ctx)
 		if has {
 			source.Unreadable = found
 		} else if err != nil {
@@ -107,13 +107,13 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 }
 
 // addDeclaredACLs adds the ACLs in the cluster's objects. unread is the error from listing them.
-func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory.Inventory, c *inventory.Cluster, unread error) {
+func (r *Reader) addDeclaredACLs(source *flow.Source, inv *inventory.Inventory, c *inventory.Cluster, unread error) {
 	all := &inventory.Set{Inventory: inv}
-	err := errors.Join(unread, errors.Join(inv.Roles.Unread...), r.selected().Choose(all))
+	err := errors.Join(unread, errors.Join(inv.Roles.Unread...), r.Selection.Choose(all))
 	if len(inv.Roles.Managed) == 0 { // otherwise the controller's config has the name
 		r.Cluster = c.Namespace + "/" + labelOf(&inv.Roles, c)
 	}
-	err = errors.Join(err, r.selected().AddRoles(all))
+	err = errors.Join(err, r.AddRoles(all))
 	if err == nil {
 		err = all.Hidden
 	}

@@ -1,4 +1,4 @@
-package rights
+package aclinput
 
 import (
 	"context"
@@ -16,7 +16,7 @@ import (
 )
 
 // readFiles adds the ACLs of the listings among the named files to all, and returns the manifests.
-func (r *aclOptions) readFiles(ctx context.Context, names []string, all *inventory.Set) (manifests []*app.Input, problems []error) {
+func (r *Reader) readFiles(ctx context.Context, names []string, all *inventory.Set) (manifests []*app.Input, problems []error) {
 	read := map[string]bool{}
 	for _, in := range r.deployment.Inputs {
 		file, err := r.Read(ctx, in)
@@ -62,7 +62,7 @@ var errUnread = errors.New("some input was not read; repair it, supply it, or sk
 
 // weighUnread makes the ACLs uncertain if unread input seems to have some. A command whose result is applied does not
 // go by that guess, and gets an error for all input that is not known to have none.
-func (r *aclOptions) weighUnread(all *inventory.Set, problems []error) []error {
+func (r *Reader) weighUnread(all *inventory.Set, problems []error) []error {
 	unreadable := errors.Join(problems...) != nil
 	var gaps []error
 	for _, item := range r.Unread().All() {
@@ -89,7 +89,7 @@ func mayDefineACLs(name string) bool {
 }
 
 // readBeside looks at such a file. A listing in it may be an old copy, so it counts only if it is named.
-func (r *aclOptions) readBeside(ctx context.Context, name string, all *inventory.Set) error {
+func (r *Reader) readBeside(ctx context.Context, name string, all *inventory.Set) error {
 	file, err := r.Read(ctx, &app.Input{Name: name})
 	if err != nil {
 		return fmt.Errorf("%w; skip it with --exclude", err)

@@ -1,99 +1,136 @@
-package rights
+package aclquery
 
 import (
-	"cmp"
+	"context"
 	"fmt"
-	"io"
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
-	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // The answers of can-i.
 const (
-	yes = "yes"
-	no  = "no"
+	Yes = "yes"
+	No  = "no"
 )
 
-// canIResult is the JSON output of can-i.
-type canIResult struct {
+// Result is the JSON output of can-i.
+type Result struct {
 	Answer string `json:"answer"`
 	// Principal is empty when the broker answers for the calling client, because it does not reveal
 	// the principal.
 	Principal string   `json:"principal"`
-	Because   []reason `json:"because"`
+	Because   []Reason `json:"because"`
 	// Fix lists the ACLs to add or remove so that the answer becomes yes.
 	Fix string `json:"fix,omitempty"`
 	// Assumptions are clauses that state what a yes takes for granted.
 	Assumptions []string `json:"assumptions,omitempty"`
 }
 
-// reason is the decision for one operation.
-type reason struct {
+// Reason is the decision for one operation.
+type Reason struct {
 	Operation string `json:"operation"`
-	pattern
+	Pattern
 	Allowed bool   `json:"allowed"`
 	Reason  string `json:"reason"`
 	// Partitions lists those that grants allow, if the whole topic is not allowed.
 	Partitions []int32 `json:"partitions,omitempty"`
-	// need is used for the text output.
-	need access.Requirement
+	// Need is for the text output.
+	Need access.Requirement `json:"-"`
 }
 
-func reasonFor(need access.Requirement, allowed bool, text string) reason {
-	return reason{need.Operation.String(), patternOf(need.Pattern), allowed, text, nil, need}
+// ReasonFor returns the decision for a requirement.
+func ReasonFor(need access.Requirement, allowed bool, text string) Reason {
+	return Reason{need.Operation.String(), PatternOf(need.Pattern), allowed, text, nil, need}
+}
+
+// CanI returns whether the client may make a request, which is empty if its configuration determines it.
+func (q *Question) CanI(ctx context.Context, all *inventory.Set, request access.Request) (result Result, err error) {
+	principal, err := q.resolvePrincipal(all)
+	if err != nil {
+		return result, err
+	}
+	if request, err = q.requestOf(ctx, all.Inventory, request); err != nil {
+		return result, err
+	}
+	if err := q.settleAnswer(all, principal, request); err != nil {
+		return result, err
+	}
+	switch result, err = q.answer(all, principal, request); {
+	case err != nil:
+	case result.Answer == Yes:
+		err = q.rejected
+	default:
+		q.PrintWarnings(all)
+		q.warnOfOwnConnectors(ctx, all, principal, request)
+	}
+	return result, err
+}
+
+// settleAnswer returns an error if the answer of can-i depends on hidden or uncertain ACLs.
+func (q *Question) settleAnswer(all *inventory.Set, principal string, request access.Request) error {
+	if !all.Decides(request)(principal) {
+		return fmt.Errorf("the answer for %s is unknown: %w", principal, all.Hidden)
+	}
+	who := access.Requester{Principal: principal, Host: q.Host}
+	if q.Host == "" && all.Proxied {
+		who.Host = pods.ProxyAddress
+	}
+	return all.Settle(func(variant *inventory.Set) string {
+		index := variant.Index()
+		return fmt.Sprint(access.Allowed(index.Checks(who, request)), who.Host == "" && index.DecidingHost(principal, request) != "")
+	})
 }
 
 // answer evaluates a request for a principal. If the result depends on the client address, it uses
 // --host, or the sidecar's address for brokers behind a sidecar.
-func (q *canIOptions) answer(all *inventory.Set, principal string, request access.Request) (canIResult, error) {
-	index, who := all.Index(), access.Requester{Principal: principal, Host: q.host}
-	if other := index.DecidingHost(principal, request); other != "" && q.host == "" {
+func (q *Question) answer(all *inventory.Set, principal string, request access.Request) (Result, error) {
+	index, who := all.Index(), access.Requester{Principal: principal, Host: q.Host}
+	if other := index.DecidingHost(principal, request); other != "" && q.Host == "" {
 		if !all.Proxied {
-			return canIResult{}, fmt.Errorf("the answer for %s depends on the client address, because ACLs treat %s differently; specify the address with --host", principal, other)
+			return Result{}, fmt.Errorf("the answer for %s depends on the client address, because ACLs treat %s differently; specify the address with --host", principal, other)
 		}
 		who.Host = pods.ProxyAddress
 	}
-	result := canIResult{Answer: yes, Principal: who.Principal}
+	result := Result{Answer: Yes, Principal: who.Principal}
 	checks := index.Checks(who, request)
 	for _, check := range checks {
 		if !check.Allowed {
-			result.Answer = no
+			result.Answer = No
 		}
-		result.Because = append(result.Because, reasonFor(check.Requirement, check.Allowed, explainCheck(index, who, check)))
+		result.Because = append(result.Because, ReasonFor(check.Requirement, check.Allowed, explainCheck(index, who, check)))
 	}
 	if err := q.qualify(&result, all, index, request, checks); err != nil {
-		return canIResult{}, err
+		return Result{}, err
 	}
-	if result.Answer == yes {
+	if result.Answer == Yes {
 		result.Assumptions = all.Assumptions(func(other *access.Index) bool { return access.Allowed(other.Checks(who, request)) })
 	}
 	switch {
-	case result.Answer == no:
+	case result.Answer == No:
 		result.Fix = q.remedy(all, index.WithPartitionACLs(), who, request)
 	case !request.Client && lacksDescribe(index, who, request.Needs[0]):
-		q.Warn(fmt.Errorf("an ACL denies Describe on %s, so ordinary clients fail before they send this request", request.Needs[0].Pattern))
+		q.Notify(fmt.Errorf("an ACL denies Describe on %s, so ordinary clients fail before they send this request", request.Needs[0].Pattern))
 	}
 	return result, nil
 }
 
 // remedy returns the fix for a denied request, which is a Role wherever Roles are in use.
-func (q *canIOptions) remedy(all *inventory.Set, index *access.Index, who access.Requester, request access.Request) string {
-	if !q.selected().UsesRoles(all) {
+func (q *Question) remedy(all *inventory.Set, index *access.Index, who access.Requester, request access.Request) string {
+	if !q.UsesRoles(all) {
 		return all.Remedy(index, who, request, nil)
 	}
-	if who.Principal == access.Anonymous && q.as != "" {
+	if who.Principal == access.Anonymous && q.As != "" {
 		return "give the client an identity; a Role for " + access.Anonymous + " would admit every client that does not authenticate"
 	}
 	team := ""
 	if all.Hidden != nil && !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return !kafkaroles.Delegable(need.Resource) }) {
 		team = all.Inventory.Limited.Namespace
 	}
-	place, err := q.selected().PlaceRole(all, who.Principal, q.account, team)
+	place, err := q.PlaceRole(all, who.Principal, q.account, team)
 	if err != nil {
 		return "grant it with sluice acl grant; " + err.Error()
 	}
@@ -170,29 +207,23 @@ func describeACL(by *access.Binding) string {
 	return text + forAll(by)
 }
 
-func (q *canIOptions) write(result canIResult) error {
-	if q.output == "json" {
-		return app.WriteJSON(q.Stdout, result)
+// Pattern is a resource pattern in JSON output.
+type Pattern struct {
+	Resource string `json:"resource"`
+	Name     string `json:"name"`
+	Pattern  string `json:"pattern"`
+	// Partition is set if Name is TOPIC#N.
+	Partition *int32 `json:"partition,omitempty"`
+}
+
+// PatternOf converts a pattern.
+func PatternOf(p access.Pattern) Pattern {
+	out := Pattern{Resource: p.Resource.Word(), Name: p.Name, Pattern: "literal"}
+	if p.Prefixed {
+		out.Pattern = "prefixed"
 	}
-	style := q.OutputStyle()
-	lead := style.Good(result.Answer + ":")
-	if result.Answer == no {
-		lead = style.Bad(result.Answer + ":")
+	if partition, ok := p.Partition(); ok {
+		out.Partition = &partition.Number
 	}
-	if _, err := fmt.Fprintf(q.Stdout, "%s %s\n", lead, cmp.Or(result.Principal, "this client")); err != nil {
-		return err
-	}
-	rows := make([][]string, len(result.Because))
-	for i, one := range result.Because {
-		mark := " ok"
-		if !one.Allowed {
-			mark = " NO"
-		}
-		rows[i] = []string{mark, one.need.String(), one.Reason}
-	}
-	if err := q.WriteTable(nil, rows); err != nil {
-		return err
-	}
-	_, err := io.WriteString(q.Stdout, app.Notes(result.Assumptions, result.Fix))
-	return err
+	return out
 }

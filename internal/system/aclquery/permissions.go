@@ -1,7 +1,7 @@
-package rights
+package aclquery
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -10,26 +10,33 @@ import (
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
-// checkList rejects what would narrow the question of can-i --list.
-func (q *canIOptions) checkList(arguments []string) error {
-	if len(arguments) > 0 || q.partition != "" || q.host != "" {
-		return errors.New("--list takes no verb, resource, --partition or --host")
-	}
-	return q.checkFlags("")
+// AllPermissions returns what every principal may do, as changes from nothing.
+func (q *Question) AllPermissions(all *inventory.Set) []access.Change {
+	q.warnOfList(all)
+	return append(access.Compare(access.New(nil, access.Config{}), all.Index()), restapi.Compare(nil, all.REST)...)
 }
 
-// listPermissions prints all that one principal may do, for can-i --list.
-func (q *canIOptions) listPermissions(all *inventory.Set, principal string) error {
-	if q.rejected != nil {
-		return q.rejected
+func (q *Question) warnOfList(all *inventory.Set) {
+	q.PrintWarnings(all)
+	if all.Hidden != nil && q.As+q.Principal == "" {
+		q.Notify(fmt.Errorf("further permissions are unknown: %w", all.Hidden))
+	}
+	if all.HasPartitionGrants() {
+		q.WarnOfSupport(all.Partitions)
+	}
+	q.warnOfAssumptions(all)
+}
+
+// Permissions is like AllPermissions for the client.
+func (q *Question) Permissions(all *inventory.Set) ([]access.Change, error) {
+	principal, err := q.resolvePrincipal(all)
+	if err := cmp.Or(err, q.rejected); err != nil {
+		return nil, err
 	}
 	if !all.ShowsAll(principal) {
-		return fmt.Errorf("the permissions of %s are unknown: %w", principal, all.Hidden)
+		return nil, fmt.Errorf("the permissions of %s are unknown: %w", principal, all.Hidden)
 	}
-	q.printWarnings(all)
-	if all.HasPartitionGrants() {
-		q.selected().WarnOfSupport(all.Partitions)
-	}
+	q.warnOfList(all)
 	// With the ACLs of User:* as its own, the principal's list is complete by itself.
 	asOwn := func(acls []access.Binding) []access.Binding {
 		acls = slices.Clone(acls)
@@ -58,7 +65,7 @@ func (q *canIOptions) listPermissions(all *inventory.Set, principal string) erro
 			own = append(own, change)
 		}
 	}
-	return q.writeChanges(own, q.output == "json", true)
+	return own, nil
 }
 
 // changesOf returns the changes that apply to a principal, under one name.

@@ -1,7 +1,6 @@
-package rights
+package aclquery
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,29 +8,12 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/kube/objectref"
-	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
 )
 
 // This file finds the service accounts that take over the permissions of KafkaUsers.
-
-// loadWithClients is like load, and reads all workloads of the cluster too, also those without pods.
-func (r *aclOptions) loadWithClients(ctx context.Context) (*inventory.Set, error) {
-	if len(r.acls) > 0 || r.brokers.given() {
-		return r.load(ctx)
-	}
-	inv, err := loadCluster(ctx, r.App, &r.connection, system.Wanted{
-		Running: []objectref.Ref{{}}, Templates: []objectref.Ref{{Kind: "deployment"}, {Kind: "statefulset"}, {Kind: "daemonset"}, {Kind: "cronjob"}},
-	})
-	all := &inventory.Set{Inventory: inv}
-	if err != nil {
-		return nil, fmt.Errorf("%w; to read manifests instead, pass them with -f", err)
-	}
-	return all, r.finishCluster(all)
-}
 
 // usage is the evidence that a workload authenticates as a principal.
 type usage int
@@ -86,55 +68,54 @@ func (t *rolesTranslation) discover() error {
 				continue
 			}
 			seen = append(seen, client.Account())
-			next := move{user, t.principalOf(client)}
+			next := Move{user, t.principalOf(client)}
 			if slices.Contains(named, next) {
 				continue
 			}
 			if why := t.doubtAbout(client, next, users); why != "" {
-				t.omit(next, fmt.Sprintf("%s; to accept that, add the arguments %s %s", why, next.from, next.to))
+				t.omit(next, fmt.Sprintf("%s; to accept that, add the arguments %s %s", why, next.From, next.To))
 			} else {
 				t.moves = append(t.moves, next)
 			}
 		}
-		if len(seen) == 0 && !slices.ContainsFunc(named, func(m move) bool { return m.from == user }) {
-			t.incomplete = true
-			t.Complain(fmt.Errorf("no Role for %s: no workload is seen to use it; keep it, or add the arguments %s NEW", t.describe(user), user))
+		if len(seen) == 0 && !slices.ContainsFunc(named, func(m Move) bool { return m.From == user }) {
+			t.omitted = append(t.omitted, fmt.Errorf("no Role for %s: no workload is seen to use it; keep it, or add the arguments %s NEW", t.describe(user), user))
 		}
 	}
 	return nil
 }
 
 // doubtAbout returns why a move may give a workload permissions that it does not have, or "".
-func (t *rolesTranslation) doubtAbout(client *links.Client, m move, users []string) string {
+func (t *rolesTranslation) doubtAbout(client *links.Client, m Move, users []string) string {
 	for _, other := range users {
-		if other != m.from && slices.ContainsFunc(t.clientsOf(m.to), func(one *links.Client) bool { return t.usage(one, other) != unused }) {
+		if other != m.From && slices.ContainsFunc(t.clientsOf(m.To), func(one *links.Client) bool { return t.usage(one, other) != unused }) {
 			return "this service account also uses " + t.describe(other)
 		}
 	}
 	if gains := t.newcomers(m); gains != "" {
 		return gains
 	}
-	if t.usage(client, m.from) == claimed {
+	if t.usage(client, m.From) == claimed {
 		return fmt.Sprintf("%s is in another namespace, so it is unknown whether it has the user's credentials", client.Object)
 	}
 	return ""
 }
 
 // newcomers describes the workloads that only get the old principal's permissions through a move, or returns "".
-func (t *rolesTranslation) newcomers(m move) string {
+func (t *rolesTranslation) newcomers(m Move) string {
 	var names []string
-	for _, client := range t.clientsOf(m.to) {
+	for _, client := range t.clientsOf(m.To) {
 		if client.SharesAccount() {
 			return fmt.Sprintf("every pod in namespace %s without a service account of its own gains access", client.Object.Namespace)
 		}
-		if t.usage(client, m.from) == unused {
+		if t.usage(client, m.From) == unused {
 			names = append(names, client.Object.String())
 		}
 	}
 	if names == nil {
 		return ""
 	}
-	return fmt.Sprintf("this service account is also that of %s, which is not seen to use %s and gains access", inventory.Abbreviate(sortedSet(names)), t.describe(m.from))
+	return fmt.Sprintf("this service account is also that of %s, which is not seen to use %s and gains access", inventory.Abbreviate(sortedSet(names)), t.describe(m.From))
 }
 
 func (t *rolesTranslation) principalOf(client *links.Client) string {
@@ -162,16 +143,16 @@ func (t *rolesTranslation) describe(principal string) string {
 }
 
 // sideEffects returns what a move changes apart from the principal, and what keeps its workloads from making it.
-func (t *rolesTranslation) sideEffects(m move) (notes []error) {
+func (t *rolesTranslation) sideEffects(m Move) (notes []error) {
 	if gains := t.newcomers(m); gains != "" {
-		notes = append(notes, fmt.Errorf("%s: %s", m.to, gains))
+		notes = append(notes, fmt.Errorf("%s: %s", m.To, gains))
 	}
 	for _, source := range t.all.Inventory.Grants {
-		if user := t.all.UserOf(m.from); user != nil && source.Object == user.Object && len(source.Root.At("spec", "quotas").Entries()) > 0 {
-			notes = append(notes, fmt.Errorf("the quotas of %s do not apply to %s; set client limits for it instead", source.Object, m.to))
+		if user := t.all.UserOf(m.From); user != nil && source.Object == user.Object && len(source.Root.At("spec", "quotas").Entries()) > 0 {
+			notes = append(notes, fmt.Errorf("the quotas of %s do not apply to %s; set client limits for it instead", source.Object, m.To))
 		}
 	}
-	for _, client := range t.clientsOf(m.to) {
+	for _, client := range t.clientsOf(m.To) {
 		because := ""
 		for _, listener := range t.listeners {
 			if !inventory.KnowsAccounts(listener) {
@@ -183,8 +164,8 @@ func (t *rolesTranslation) sideEffects(m move) (notes []error) {
 				break
 			}
 		}
-		if because != "" && t.usage(client, m.from) != unused {
-			notes = append(notes, fmt.Errorf("keep %s, because %s may be unable to use its service account: %s", t.describe(m.from), client.Object, because))
+		if because != "" && t.usage(client, m.From) != unused {
+			notes = append(notes, fmt.Errorf("keep %s, because %s may be unable to use its service account: %s", t.describe(m.From), client.Object, because))
 		}
 	}
 	return notes

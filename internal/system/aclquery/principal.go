@@ -1,7 +1,6 @@
-package rights
+package aclquery
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
@@ -20,22 +20,22 @@ import (
 )
 
 // resolvePrincipal returns the principal selected by --principal or --as.
-func (q *canIOptions) resolvePrincipal(all *inventory.Set) (string, error) {
-	if q.principal != "" {
-		return q.principal, validatePrincipal(q.principal)
+func (q *Question) resolvePrincipal(all *inventory.Set) (string, error) {
+	if q.Principal != "" {
+		return q.Principal, ValidatePrincipal(q.Principal)
 	}
 	var principal string
 	var err error
 	switch {
-	case q.client.Kind == objectref.KafkaUser:
-		return q.kafkaUser(all, q.client)
-	case inventory.IsOperatorClient(q.client):
+	case q.Client.Kind == objectref.KafkaUser:
+		return q.kafkaUser(all, q.Client)
+	case inventory.IsOperatorClient(q.Client):
 		return q.operatorClientPrincipal(all)
-	case q.client.IsWorkload():
-		principal, err = q.workload(all.Inventory, q.client)
+	case q.Client.IsWorkload():
+		principal, err = q.workload(all.Inventory, q.Client)
 	default:
 		if err = q.checkAccount(all); err == nil {
-			principal, err = q.accountPrincipal(all.Inventory, q.client.Namespace, q.client.Name)
+			principal, err = q.accountPrincipal(all.Inventory, q.Client.Namespace, q.Client.Name)
 		}
 	}
 	if err != nil {
@@ -44,7 +44,7 @@ func (q *canIOptions) resolvePrincipal(all *inventory.Set) (string, error) {
 	return principal, nil
 }
 
-func (q *canIOptions) kafkaUser(all *inventory.Set, wanted objectref.Ref) (string, error) {
+func (q *Question) kafkaUser(all *inventory.Set, wanted objectref.Ref) (string, error) {
 	found := slices.DeleteFunc(slices.Clone(all.Objects), func(object *objects.ACLSource) bool {
 		// Other operators have other kinds for users.
 		user := object.Object
@@ -62,19 +62,20 @@ func (q *canIOptions) kafkaUser(all *inventory.Set, wanted objectref.Ref) (strin
 	return user.Principal, nil
 }
 
-func accountSubject(namespace, name string) access.RoleSubject {
+// AccountSubject returns a service account as the subject of a RoleBinding.
+func AccountSubject(namespace, name string) access.RoleSubject {
 	return access.RoleSubject{Kind: "ServiceAccount", Namespace: namespace, Name: name}
 }
 
 // workload returns the principal of a workload's pods.
-func (q *canIOptions) workload(inv *inventory.Inventory, wanted objectref.Ref) (string, error) {
-	client, err := find(inv, wanted)
+func (q *Question) workload(inv *inventory.Inventory, wanted objectref.Ref) (string, error) {
+	client, err := Find(inv, wanted)
 	if err != nil {
 		return "", err
 	}
 	var principals []string
 	byAccount := true
-	for _, one := range principalsOf(inv, client, q.to) {
+	for _, one := range principalsOf(inv, client, q.To) {
 		if one.Principal == "" {
 			return "", fmt.Errorf("cannot determine the principal of %[2]s at %[1]s: %[3]s", one.To, one.Object, one.Because)
 		}
@@ -82,21 +83,21 @@ func (q *canIOptions) workload(inv *inventory.Inventory, wanted objectref.Ref) (
 		byAccount = byAccount && one.byAccount
 	}
 	if len(principals) == 0 {
-		return "", emptyResultError(inv, q.to)
+		return "", emptyResultError(inv, q.To)
 	}
 	if account := objectref.AccountOf(client.Account()); byAccount {
-		q.account = accountSubject(account.Namespace, account.Name)
+		q.account = AccountSubject(account.Namespace, account.Name)
 	}
 	return only(principals)
 }
 
 // accountPrincipal returns the principal of a service account. Only listeners with mesh identity or tokens have one.
-func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name string) (string, error) {
+func (q *Question) accountPrincipal(inv *inventory.Inventory, namespace, name string) (string, error) {
 	var named []*pods.ClientListener
 	var other *pods.ClientListener
 	for i := range inv.Listeners {
 		listener := &inv.Listeners[i]
-		if q.to.Host != "" && !slices.ContainsFunc(inv.EndpointsAt(topology.Origin{Namespace: namespace}, links.Address(q.to)), func(w inventory.Endpoint) bool { return w.Listener == listener }) {
+		if q.To.Host != "" && !slices.ContainsFunc(inv.EndpointsAt(topology.Origin{Namespace: namespace}, q.To), func(w inventory.Endpoint) bool { return w.Listener == listener }) {
 			continue
 		}
 		if inventory.KnowsAccounts(listener) && q.IsChosen(inv, listener) {
@@ -111,7 +112,7 @@ func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name
 		if err := q.checkWorkloadsOf(inv, namespace, name, named); err != nil {
 			return "", err
 		}
-		q.account, q.withoutMesh = accountSubject(namespace, name), named[0].By != pods.KnownByMesh
+		q.account, q.withoutMesh = AccountSubject(namespace, name), named[0].By != pods.KnownByMesh
 		var principals []string
 		for _, listener := range named {
 			principals = append(principals, inv.Naming(listener)(namespace, name))
@@ -130,7 +131,7 @@ func (q *canIOptions) accountPrincipal(inv *inventory.Inventory, namespace, name
 
 // oneKind keeps either the listeners with mesh identity or those for tokens. It keeps the latter if the
 // account's workloads refer only to them.
-func (q *canIOptions) oneKind(inv *inventory.Inventory, listeners []*pods.ClientListener, namespace, name string) []*pods.ClientListener {
+func (q *Question) oneKind(inv *inventory.Inventory, listeners []*pods.ClientListener, namespace, name string) []*pods.ClientListener {
 	kinds, used := map[pods.AuthMethod][]*pods.ClientListener{}, map[pods.AuthMethod]bool{}
 	for _, listener := range listeners {
 		kinds[listener.By] = append(kinds[listener.By], listener)
@@ -146,7 +147,7 @@ func (q *canIOptions) oneKind(inv *inventory.Inventory, listeners []*pods.Client
 	case used[broker.AuthToken] && !used[pods.KnownByMesh]:
 		return kinds[broker.AuthToken]
 	case used[broker.AuthToken] || !used[pods.KnownByMesh]:
-		q.Warn(fmt.Errorf("the answer is for its mesh identity; with a token it is %s, so select that listener with --to", satoken.Principal(namespace, name)))
+		q.Notify(fmt.Errorf("the answer is for its mesh identity; with a token it is %s, so select that listener with --to", satoken.Principal(namespace, name)))
 	}
 	return kinds[pods.KnownByMesh]
 }
@@ -159,7 +160,7 @@ type arrival struct {
 
 // checkWorkloadsOf returns an error if a visible workload with a service account may reach the listeners
 // under another principal. If the brokers reject one, a "no" remains true, so it only sets q.rejected.
-func (q *canIOptions) checkWorkloadsOf(inv *inventory.Inventory, namespace, name string, listeners []*pods.ClientListener) error {
+func (q *Question) checkWorkloadsOf(inv *inventory.Inventory, namespace, name string, listeners []*pods.ClientListener) error {
 	for _, one := range q.arrivals(inv, "ns/"+namespace+"/sa/"+name, listeners) {
 		switch {
 		case one.Refused:
@@ -175,7 +176,7 @@ func (q *canIOptions) checkWorkloadsOf(inv *inventory.Inventory, namespace, name
 
 // arrivals returns the identities of an account's workloads that refer to the listeners. If none does,
 // the client is presumably one of the others, so they count unless one of them has the account's principal.
-func (q *canIOptions) arrivals(inv *inventory.Inventory, account string, listeners []*pods.ClientListener) []arrival {
+func (q *Question) arrivals(inv *inventory.Inventory, account string, listeners []*pods.ClientListener) []arrival {
 	var referring, others []arrival
 	for _, client := range slices.Concat(inv.Clients, inv.Others) {
 		if client.Account() != account {
@@ -186,7 +187,7 @@ func (q *canIOptions) arrivals(inv *inventory.Inventory, account string, listene
 				continue
 			}
 			at := *listener
-			for _, selected := range inv.EndpointsAt(inventory.OriginOf(client), links.Address(q.to)) {
+			for _, selected := range inv.EndpointsAt(inventory.OriginOf(client), q.To) {
 				if selected.Listener == listener {
 					at.Addresses = []pods.Address{selected.To}
 				}
@@ -214,14 +215,38 @@ func only(principals []string) (string, error) {
 	return principals[0], nil
 }
 
-// validatePrincipal returns an error unless principal has a type and names a single client.
-func validatePrincipal(principal string) error {
-	switch {
-	case principal == access.Everybody:
-		return errors.New("the principal User:* is a wildcard, not a client; use sluice who-can to see what all principals may do")
-	case !strings.Contains(principal, ":"):
-		return fmt.Errorf("principal %s has no type; use User:%[1]s", principal)
-	default:
-		return nil
+// operatorClientPrincipal returns the principal of an operator-defined client in the selected Kafka
+// cluster.
+func (q *Question) operatorClientPrincipal(all *inventory.Set) (string, error) {
+	found, err := findOperatorClient(all.Inventory, q.Client)
+	if err != nil {
+		return "", err
 	}
+	user, secret := found.Login(q.Alias)
+	switch {
+	case user != "":
+		q.withoutMesh = true
+		return "User:" + user, nil
+	case secret != "":
+		return q.kafkaUser(all, objectref.Ref{Kind: objectref.KafkaUser, Namespace: q.Client.Namespace, Name: secret})
+	default:
+		return q.unauthenticated(all.Inventory, &found)
+	}
+}
+
+// unauthenticated returns the principal of a client without credentials, which depends on the
+// listener.
+func (q *Question) unauthenticated(inv *inventory.Inventory, found *inventory.OperatorClient) (string, error) {
+	at := *q
+	if addresses, _ := clientconfig.Parse(found.Bootstrap(q.Alias), 0); q.To.Host == "" && len(addresses) > 0 && addresses[0].Port != 0 {
+		at.To = links.Address(addresses[0])
+	} else if q.To.Host == "" {
+		return "", fmt.Errorf("%s has neither credentials nor bootstrap servers for this cluster; specify its principal with --principal, or MirrorMaker's cluster with --alias", found.Name)
+	}
+	principal, err := at.workload(inv, objectref.To(found.Name))
+	if err != nil {
+		return "", fmt.Errorf("%s has no credentials, so the listener decides its principal; --principal overrides it: %w", found.Name, err)
+	}
+	q.withoutMesh, q.account = at.withoutMesh, at.account
+	return principal, nil
 }

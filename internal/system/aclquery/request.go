@@ -1,19 +1,16 @@
-package rights
+package aclquery
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
-
-	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/internal/acl/components"
 	"github.com/sluice-dev/sluice/internal/acl/restserver"
-	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
@@ -21,35 +18,10 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// clientFlags holds the flags that describe what a client does, in addition to its configuration.
-type clientFlags struct {
-	reads, writes, groups        []string
-	transactionalID, application string
-	alias                        string
-	// registry is set if the client is one. firstStart is true for acl grant --for.
-	registry   components.Registry
-	firstStart bool
-}
-
-func (d *clientFlags) addClientFlags(command *cobra.Command) {
-	flags := command.Flags()
-	flags.StringArrayVar(&d.groups, "group", nil, "consumer `GROUP` (repeatable with run)")
-	flags.StringVar(&d.transactionalID, "transactional-id", "", "the producer's transactional `ID`, if any")
-}
-
-// addRunFlags adds the flags of "run".
-func (d *clientFlags) addRunFlags(command *cobra.Command) {
-	flags := command.Flags()
-	flags.StringArrayVar(&d.reads, "consume", nil, "with run: a `TOPIC` that the client reads (repeatable)")
-	flags.StringArrayVar(&d.writes, "produce", nil, "with run: a `TOPIC` that the client writes (repeatable)")
-	flags.StringVar(&d.application, "application-id", "", "with run: the Kafka Streams application `ID` (application.id)")
-	flags.StringVar(&d.alias, "alias", "", "with run: `NAME` of the cluster to check, as aliased in the MirrorMaker configuration")
-}
-
-// client returns a client with the given configuration. Flags take precedence over it.
-func (d *clientFlags) clientWith(configured func(name string) string) *access.Client {
-	overrides := map[string]string{"transactional.id": d.transactionalID, "application.id": d.application}
-	return &access.Client{Reads: d.reads, Writes: d.writes, Groups: d.groups, Cluster: d.alias, Setting: func(name string) string {
+// clientWith returns a client with the given configuration. Flags take precedence over it.
+func (q *Question) clientWith(configured func(name string) string) *access.Client {
+	overrides := map[string]string{"transactional.id": q.TransactionalID, "application.id": q.Application}
+	return &access.Client{Reads: q.Consumes, Writes: q.Produces, Groups: q.Groups, Cluster: q.Alias, Setting: func(name string) string {
 		if overrides[name] != "" {
 			return overrides[name]
 		}
@@ -57,16 +29,14 @@ func (d *clientFlags) clientWith(configured func(name string) string) *access.Cl
 	}}
 }
 
-func nothingSet(string) string { return "" }
+// Request returns what the flags alone say that a client does.
+func (q *Question) Request() (access.Request, error) {
+	return q.requestBy(func(string) string { return "" })
+}
 
-// requestOfArgument interprets the argument of run as a workload, or as a properties file if such a
-// file exists.
-func (q *questionOptions) requestOfArgument(client string) (access.Request, error) {
-	if object, err := objectref.Parse(client, q.Namespace); err == nil && object.IsWorkload() && !exists(client) {
-		q.runs = object
-		return access.Request{}, nil
-	}
-	file, err := readClientProperties(client)
+// RequestOfFile returns what a client with a properties file does.
+func (q *Question) RequestOfFile(client string, data []byte) (access.Request, error) {
+	file, err := readClientProperties(client, data)
 	if err != nil {
 		return access.Request{}, err
 	}
@@ -78,57 +48,51 @@ func (q *questionOptions) requestOfArgument(client string) (access.Request, erro
 		return request, fmt.Errorf("%s: cannot determine %s; write the plain value into the file, or pass it with --group, --transactional-id or --application-id",
 			client, file.describe(unseen))
 	}
-	if err == nil && len(q.reads) > 0 && !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return need.Resource == access.Group }) && q.alias == "" {
-		q.Warn(fmt.Errorf("%s does not set group.id, so this checks a consumer without a group; pass its group with --group", client))
+	if err == nil && len(q.Consumes) > 0 && !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return need.Resource == access.Group }) && q.Alias == "" {
+		q.Notify(fmt.Errorf("%s does not set group.id, so this checks a consumer without a group; pass its group with --group", client))
 	}
 	return request, err
 }
 
-// exists reports whether a file or directory exists.
-func exists(file string) bool {
-	_, err := os.Stat(file)
-	return err == nil
-}
-
 // requestBy returns the request of a client with the given configuration.
-func (q *questionOptions) requestBy(configured func(name string) string) (access.Request, error) {
+func (q *Question) requestBy(configured func(name string) string) (access.Request, error) {
 	client := q.clientWith(configured)
 	if err := checkWholeTopics(client); err != nil {
 		return access.Request{}, err
 	}
-	request, err := components.Request(client, q.registry, q.firstStart)
+	request, err := components.Request(client, q.registry, q.FirstStart)
 	if err != nil && q.registry != 0 {
 		return request, err
 	} else if err != nil {
 		return request, fmt.Errorf("%w; use --consume, --produce, --group and --alias for what the configuration does not specify", err)
 	}
 	q.addTransactionalID(&request, client.Setting("application.id"))
-	return request, q.narrow(request.Needs)
+	return request, q.Narrow(request.Needs)
 }
 
 // addTransactionalID adds --transactional-id for a client whose configuration would not use it.
-func (q *questionOptions) addTransactionalID(request *access.Request, application string) {
-	need := access.Requirement{Operation: access.Write, Pattern: access.Pattern{Resource: access.TransactionalID, Name: q.transactionalID}}
-	if q.transactionalID == "" || slices.Contains(request.Needs, need) {
+func (q *Question) addTransactionalID(request *access.Request, application string) {
+	need := access.Requirement{Operation: access.Write, Pattern: access.Pattern{Resource: access.TransactionalID, Name: q.TransactionalID}}
+	if q.TransactionalID == "" || slices.Contains(request.Needs, need) {
 		return
 	}
-	if application != "" && q.transactionalID != application+"-*" && !slices.ContainsFunc(request.Needs, func(other access.Requirement) bool { return other.Resource == access.TransactionalID }) {
-		q.Warn(fmt.Errorf("with exactly-once processing, Kafka Streams generates its own transactional IDs; to cover those, use --transactional-id '%s-*'", application))
+	if application != "" && q.TransactionalID != application+"-*" && !slices.ContainsFunc(request.Needs, func(other access.Requirement) bool { return other.Resource == access.TransactionalID }) {
+		q.Notify(fmt.Errorf("with exactly-once processing, Kafka Streams generates its own transactional IDs; to cover those, use --transactional-id '%s-*'", application))
 	}
-	if application != "" && q.transactionalID == application+"-*" {
+	if application != "" && q.TransactionalID == application+"-*" {
 		need.Name, need.Prefixed = application+"-", true
 	}
 	request.Needs, request.Idempotent = append(request.Needs, need), false
 }
 
 // requestFrom is requestBy for a configuration with unknown values. unseen lists those that matter.
-func (q *questionOptions) requestFrom(property func(name string) (value string, known bool)) (request access.Request, unseen []string, err error) {
+func (q *Question) requestFrom(property func(name string) (value string, known bool)) (request access.Request, unseen []string, err error) {
 	worker, _ := property("config.storage.topic")
 	request, err = q.requestBy(func(name string) string {
 		value, known := property(name)
 		// --group stands in for a consumer's group, but a worker has its own besides those of its
 		// sinks. An unknown enable.idempotence counts as the default, which needs more.
-		if !known && name != "enable.idempotence" && (name != "group.id" || len(q.groups) == 0 || worker != "") {
+		if !known && name != "enable.idempotence" && (name != "group.id" || len(q.Groups) == 0 || worker != "") {
 			unseen = append(unseen, name)
 		}
 		return value
@@ -138,19 +102,19 @@ func (q *questionOptions) requestFrom(property func(name string) (value string, 
 }
 
 // requestOf returns the question's explicit request, or derives it from the workload's properties.
-func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, explicit access.Request) (access.Request, error) {
+func (q *Question) requestOf(ctx context.Context, inv *inventory.Inventory, explicit access.Request) (access.Request, error) {
 	switch {
-	case q.runs.Name == "":
+	case q.Runs.Name == "":
 		return explicit, nil
-	case inventory.IsOperatorClient(q.runs):
-		found, err := findOperatorClient(inv, q.runs)
+	case inventory.IsOperatorClient(q.Runs):
+		found, err := findOperatorClient(inv, q.Runs)
 		if err != nil {
 			return access.Request{}, err
 		}
 		q.inferAlias(inv, found.Name.Namespace, found.Settings["clusters"], found.Bootstrap)
 		return q.requestBy(func(name string) string { return found.Settings[name] })
 	}
-	client, err := find(inv, q.runs)
+	client, err := Find(inv, q.Runs)
 	if err != nil {
 		return access.Request{}, err
 	}
@@ -187,7 +151,7 @@ func (q *canIOptions) requestOf(ctx context.Context, inv *inventory.Inventory, e
 }
 
 // inferAlias sets --alias if exactly one of MirrorMaker's clusters is the chosen Kafka cluster.
-func (q *canIOptions) inferAlias(inv *inventory.Inventory, namespace, aliases string, bootstrap func(alias string) string) {
+func (q *Question) inferAlias(inv *inventory.Inventory, namespace, aliases string, bootstrap func(alias string) string) {
 	found := slices.DeleteFunc(strings.Fields(strings.ReplaceAll(aliases, ",", " ")), func(alias string) bool {
 		addresses, _ := clientconfig.Parse(bootstrap(alias), clientconfig.KafkaPort)
 		return !slices.ContainsFunc(addresses, func(at clientconfig.Address) bool {
@@ -195,7 +159,53 @@ func (q *canIOptions) inferAlias(inv *inventory.Inventory, namespace, aliases st
 			return slices.ContainsFunc(brokers, func(one *inventory.BrokerConfig) bool { return q.MatchesCluster(one.Cluster) })
 		})
 	})
-	if q.alias == "" && len(found) == 1 {
-		q.alias = found[0]
+	if q.Alias == "" && len(found) == 1 {
+		q.Alias = found[0]
 	}
+}
+
+// Narrow applies --partition to the one topic in needs, and checks the names of partitions.
+func (q *Question) Narrow(needs []access.Requirement) error {
+	if q.Partition != "" {
+		i := slices.IndexFunc(needs, func(need access.Requirement) bool { return need.Resource == access.Topic })
+		switch {
+		case i < 0:
+			return errors.New("--partition only applies to a topic")
+		case needs[i].MeansPartition():
+			return errors.New("specify the partition either with --partition or as TOPIC#N, not both")
+		}
+		needs[i].Name += access.PartitionSeparator + q.Partition
+	}
+	for _, need := range needs {
+		switch partition, ok := need.Partition(); {
+		case !need.MeansPartition():
+		case !ok:
+			return fmt.Errorf("%q is no partition; specify the name of one topic and a number without leading zeros, as in orders#3", need.Name)
+		case need.Operation&access.PartitionOperations == 0:
+			return fmt.Errorf("only read, write and describe apply to a partition; ask about %s on the topic %s", need.Operation, partition.Topic)
+		}
+	}
+	return nil
+}
+
+// checkWholeTopics returns an error if a partition is named for a client that cannot be limited to one.
+func checkWholeTopics(client *access.Client) error {
+	var why string
+	names := client.Reads
+	switch {
+	case client.Setting("clusters") != "":
+		names, why = slices.Concat(client.Reads, client.Writes), "MirrorMaker copies all partitions of a topic"
+	case client.Setting("config.storage.topic") != "":
+		why = "a sink connector subscribes to whole topics"
+	case client.Setting("application.id") != "":
+		why = "Kafka Streams subscribes to whole topics"
+	default:
+		return nil
+	}
+	for _, name := range names {
+		if partition, ok := access.ParsePartition(name); ok {
+			return fmt.Errorf("%s, so a grant on the partition %s cannot serve it; ask about the topic %s", why, partition, partition.Topic)
+		}
+	}
+	return nil
 }

@@ -1,4 +1,4 @@
-package rights
+package aclinput
 
 import (
 	"context"
@@ -7,23 +7,24 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/system/aclquery"
 )
 
-// queryBroker asks a broker which operations the calling client may perform. The broker does not
+// QueryBroker asks a broker which operations the calling client may perform. The broker does not
 // reveal the client's principal.
-func (q *canIOptions) queryBroker(ctx context.Context, needs []access.Requirement) (canIResult, error) {
-	if err := q.checkOwnQuery(needs); err != nil {
-		return canIResult{}, err
+func (r *Reader) QueryBroker(ctx context.Context, needs []access.Requirement) (aclquery.Result, error) {
+	if err := r.checkOwnQuery(needs); err != nil {
+		return aclquery.Result{}, err
 	}
-	s, err := q.connect(ctx)
+	s, err := r.OpenSession(ctx)
 	if err != nil {
-		return canIResult{}, err
+		return aclquery.Result{}, err
 	}
 	defer s.Close()
 	if s.actsAs != "" {
-		return canIResult{}, errOwnLive
+		return aclquery.Result{}, errOwnLive
 	}
-	result := canIResult{Answer: yes}
+	result := aclquery.Result{Answer: aclquery.Yes}
 	var unknown error
 	for _, need := range needs {
 		one, known, err := s.own(ctx, need)
@@ -31,14 +32,14 @@ func (q *canIOptions) queryBroker(ctx context.Context, needs []access.Requiremen
 		case err != nil:
 			return result, err
 		case !known:
-			unknown = fmt.Errorf("%s does not reveal whether this client may %s: %s; check the ACLs with --principal or --as", s.name, need, one.Reason)
+			unknown = fmt.Errorf("%s does not reveal whether this client may %s: %s; check the ACLs with --principal or --as", s.Name, need, one.Reason)
 			continue
 		case !one.Allowed:
-			result.Answer = no
+			result.Answer = aclquery.No
 		}
 		result.Because = append(result.Because, one)
 	}
-	if result.Answer == no {
+	if result.Answer == aclquery.No {
 		return result, nil
 	}
 	return result, unknown
@@ -47,11 +48,11 @@ func (q *canIOptions) queryBroker(ctx context.Context, needs []access.Requiremen
 var errOwnLive = errors.New("specify the client with either --principal or --as; with --live, the brokers would answer for their administrator")
 
 // checkOwnQuery rejects the questions that a broker cannot answer about its client.
-func (q *canIOptions) checkOwnQuery(needs []access.Requirement) error {
+func (r *Reader) checkOwnQuery(needs []access.Requirement) error {
 	switch {
-	case q.brokers.live && q.brokers.commandConfig == "":
+	case r.Brokers.Live && r.Brokers.CommandConfig == "":
 		return errOwnLive
-	case len(q.acls) > 0 || q.host != "":
+	case len(r.Files) > 0 || r.Host != "":
 		return errors.New("specify the client with either --principal or --as, or use --bootstrap alone to ask the broker about this client")
 	case slices.ContainsFunc(needs, func(need access.Requirement) bool {
 		return need.Resource != access.Cluster && (need.Resource != access.Topic || need.Prefixed || need.Name == access.Anything)
@@ -63,7 +64,7 @@ func (q *canIOptions) checkOwnQuery(needs []access.Requirement) error {
 }
 
 // own returns the broker's decision about this client. If it is not known, the reason says why.
-func (s *brokerSession) own(ctx context.Context, need access.Requirement) (one reason, known bool, err error) {
+func (s *Session) own(ctx context.Context, need access.Requirement) (one aclquery.Reason, known bool, err error) {
 	topic := need.Name
 	if need.Resource == access.Cluster {
 		topic = ""
@@ -74,30 +75,30 @@ func (s *brokerSession) own(ctx context.Context, need access.Requirement) (one r
 	if err != nil {
 		return one, false, err
 	}
-	one = reasonFor(need, reported&need.Operation != 0, "reported by "+s.name)
+	one = aclquery.ReasonFor(need, reported&need.Operation != 0, "reported by "+s.Name)
 	switch {
 	// A grant on any partition makes the broker report Describe.
 	case need.MeansPartition() && reported != 0 && (!one.Allowed || reported == access.Describe):
-		return reasonFor(need, false, "it only reports the permissions on whole topics"), false, nil
+		return aclquery.ReasonFor(need, false, "it only reports the permissions on whole topics"), false, nil
 	case one.Allowed, need.Operation == access.Describe:
 		return one, true, nil
 	case need.Operation == access.Create && topic != "":
 		// Create on the cluster covers all topics.
 		cluster, err := s.Own(ctx, "")
 		if one.Allowed = cluster&access.Create != 0; !one.Allowed && (reported == 0 || cluster == 0) {
-			return reasonFor(need, false, "that needs Describe on the topic and on the cluster"), false, err
+			return aclquery.ReasonFor(need, false, "that needs Describe on the topic and on the cluster"), false, err
 		}
 		return one, true, err
 	case need.Operation == access.Delete:
-		return reasonFor(need, false, "Delete on the cluster would allow it, and is never reported"), false, nil
+		return aclquery.ReasonFor(need, false, "Delete on the cluster would allow it, and is never reported"), false, nil
 	case need.Operation == access.IdempotentWrite:
-		return reasonFor(need, false, "Write on any topic would allow it"), false, nil
+		return aclquery.ReasonFor(need, false, "Write on any topic would allow it"), false, nil
 	case reported != 0:
 		return one, true, nil
 	case need.Operation&(access.Read|access.Write) != 0:
 		// Producers and consumers describe a topic before they use it.
-		return reasonFor(need, false, s.name+" denies Describe on it"), true, nil
+		return aclquery.ReasonFor(need, false, s.Name+" denies Describe on it"), true, nil
 	default:
-		return reasonFor(need, false, "that needs Describe on "+need.Pattern.String()), false, nil
+		return aclquery.ReasonFor(need, false, "that needs Describe on "+need.Pattern.String()), false, nil
 	}
 }

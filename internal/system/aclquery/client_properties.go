@@ -1,4 +1,4 @@
-package rights
+package aclquery
 
 import (
 	"fmt"
@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/workload"
@@ -36,11 +35,7 @@ var respelled = map[string][]string{
 	"config.storage.topic": {"configstoragetopic"},
 }
 
-func readClientProperties(name string) (clientProperties, error) {
-	data, err := app.ReadFile(name)
-	if err != nil {
-		return nil, err
-	}
+func readClientProperties(name string, data []byte) (clientProperties, error) {
 	text := string(input.Text(data))
 	file := clientProperties(workload.ReadSettings(script.ContentOf(&script.ConfigText{Text: document.Text{Value: text}}, nil)))
 	if slices.ContainsFunc(slices.Collect(maps.Keys(file)), clientProperty.MatchString) {
