@@ -2,8 +2,13 @@ package verdict
 
 import (
 	"cmp"
+	"embed"
+	"io/fs"
 	"slices"
 	"strings"
+	"sync"
+
+	"go.yaml.in/yaml/v4"
 )
 
 // Code is the stable identifier of a reason, in the form subject/kebab-name. Codes are never
@@ -43,20 +48,48 @@ type Reason struct {
 	Do string
 }
 
-// table holds all reasons, sorted by code.
-var table = slices.SortedFunc(slices.Values(slices.Concat(reasons, auditReasons, companionReasons, driftReasons, exposeReasons, identityReasons, linkReasons, networkReasons, orderReasons, rackReasons, ruleReasons)), func(a, b Reason) int { return cmp.Compare(a.Code, b.Code) })
+// reasonFiles have the text of each reason. {{NAME}} in it stands for an entry of shared, in any file.
+//
+//go:embed reasons/*.yaml
+var reasonFiles embed.FS
+
+// table returns all reasons, sorted by code. docs/reasons/ is generated from them.
+var table = sync.OnceValue(func() (all []Reason) {
+	var pairs []string
+	names, _ := fs.Glob(reasonFiles, "reasons/*")
+	for _, name := range names {
+		var file struct {
+			Shared  map[string]string
+			Reasons []Reason
+		}
+		text, err := reasonFiles.ReadFile(name)
+		if err := cmp.Or(err, yaml.Unmarshal(text, &file)); err != nil {
+			panic(name + ": " + err.Error()) // every test of this package would fail
+		}
+		all = append(all, file.Reasons...)
+		for key, value := range file.Shared {
+			pairs = append(pairs, "{{"+key+"}}", value)
+		}
+	}
+	shared := strings.NewReplacer(pairs...)
+	for i := range all {
+		all[i].Why, all[i].Do = shared.Replace(all[i].Why), shared.Replace(all[i].Do)
+	}
+	slices.SortFunc(all, func(a, b Reason) int { return cmp.Compare(a.Code, b.Code) })
+	return all
+})
 
 // Lookup returns the reason for a code and whether it exists.
 func Lookup(code Code) (Reason, bool) {
-	i := slices.IndexFunc(table, func(r Reason) bool { return r.Code == code })
+	i := slices.IndexFunc(table(), func(r Reason) bool { return r.Code == code })
 	if i < 0 {
 		return Reason{}, false
 	}
-	return table[i], true
+	return table()[i], true
 }
 
 // Reasons returns a copy of all reasons, sorted by code.
-func Reasons() []Reason { return slices.Clone(table) }
+func Reasons() []Reason { return slices.Clone(table()) }
 
 // Settled reports whether a skip with this code means that there was nothing to do. Reports
 // collapse such skips into one line.

@@ -29,8 +29,8 @@ func TestReasonsAreSortedUniqueAndComplete(t *testing.T) {
 			t.Errorf("%s: the title %q must be non-empty and have no trailing period", reason.Code, reason.Title)
 		}
 		for _, text := range []string{reason.Why, reason.Do} {
-			if !strings.HasSuffix(text, ".") {
-				t.Errorf("%s: %q must end with a period", reason.Code, text)
+			if !strings.HasSuffix(text, ".") || strings.Contains(text, "{{why") || strings.Contains(text, "{{do") {
+				t.Errorf("%s: %q must end with a period, and name only shared texts that exist", reason.Code, text)
 			}
 		}
 	}
