@@ -27,7 +27,10 @@ func (sel *Selection) roleTarget(all *Set) (target kafkaroles.Target, err error)
 		if entry = listed.Cluster; sel.Asks && listed.controller != nil {
 			config = listed.controller.config
 		}
-		if _, brokers := sel.Clusters(inv); sel.Asks && len(brokers) == 0 && sel.BrokersNaming == nil {
+		// Management has compared the two formats if the brokers have one.
+		if sel.Asks && sel.BrokersNaming == nil && !slices.ContainsFunc(inv.Listeners, func(l pods.ClientListener) bool {
+			return l.By == pods.KnownByMesh && sel.IsChosen(inv, &l)
+		}) {
 			byMesh = entry.MeshNaming(cmp.Or(sel.TrustDomain, config.TrustDomain, inv.trustDomain, rolesconfig.DefaultTrustDomain))
 		}
 	}
