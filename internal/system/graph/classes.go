@@ -20,7 +20,11 @@ type classifier struct {
 	// words holds the words of those objects, and partial those next to a wildcard.
 	words   map[string]bool
 	partial []string
-	sites   *multicluster.Mesh
+	// listings holds, for each account in the principals of AuthorizationPolicies, a number for each list that has
+	// it. Lists in equal policies share the number, so that a policy for each client tells none apart.
+	listings map[string][]int
+	contexts map[string]int
+	sites    *multicluster.Mesh
 	// usesSecrets is true if an operator's Secrets can decide a connection.
 	usesSecrets bool
 }
@@ -32,7 +36,7 @@ var decidingKinds = append([]surroundings.Kind{
 
 func (n *Network) newClassifier(ctx context.Context) *classifier {
 	state := n.tracer.State()
-	c := &classifier{words: map[string]bool{}, sites: multicluster.Read(ctx, state), usesSecrets: len(n.users)+len(n.managed) > 0}
+	c := &classifier{words: map[string]bool{}, listings: map[string][]int{}, contexts: map[string]int{}, sites: multicluster.Read(ctx, state), usesSecrets: len(n.users)+len(n.managed) > 0}
 	namespaces := map[string]bool{"": true, state.Mesh(ctx).RootNamespace: true}
 	for _, member := range n.Members {
 		namespaces[member.Object.Namespace] = true
@@ -49,16 +53,59 @@ func (n *Network) newClassifier(ctx context.Context) *classifier {
 				all = slices.Concat(all, gap.Versions)
 			}
 			for _, object := range all {
-				c.learn(object.Root.Get("spec"))
-				c.learn(object.Root.Get("specs"))
+				c.learnObject(object.Root, namespace)
 			}
 		}
 	}
 	return c
 }
 
-func (c *classifier) learn(node *document.Node) {
-	if node == nil {
+func (c *classifier) learnObject(root *document.Node, namespace string) {
+	spec := root.Get("spec")
+	if surroundings.KindOf(root) != surroundings.AuthorizationPolicy {
+		c.learn(spec, "")
+		c.learn(root.Get("specs"), "")
+		return
+	}
+	policy := appendFields(appendFields([]byte(namespace), root.At("metadata", "annotations"), []string{lastApplied}), spec, []string{"rules"})
+	for _, rule := range spec.Get("rules").Items() {
+		for _, from := range rule.Get("from").Items() {
+			source := from.Get("source")
+			context := string(appendFields(appendFields(slices.Clip(policy), rule, []string{"from"}), source, []string{"principals"}))
+			for _, principal := range source.Get("principals").Items() {
+				c.learnPrincipal(principal, context)
+			}
+			for _, field := range source.Entries() {
+				if field.Key != "principals" {
+					c.learn(field, "")
+				}
+			}
+		}
+		c.learn(rule.Get("when"), "")
+	}
+}
+
+const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
+
+func (c *classifier) learnPrincipal(principal *document.Node, context string) {
+	at := strings.Index(principal.Value, "/ns/")
+	if at < 0 || strings.Contains(principal.Value, "*") {
+		c.learn(principal, "")
+		return
+	}
+	context += principal.Value[:at]
+	if c.contexts[context] == 0 {
+		c.contexts[context] = len(c.contexts) + 1
+	}
+	account := principal.Value[at+1:]
+	if i, listed := slices.BinarySearch(c.listings[account], c.contexts[context]); !listed {
+		c.listings[account] = slices.Insert(c.listings[account], i, c.contexts[context])
+	}
+}
+
+// learn adds the words below a node, apart from the hosts that a rule or route is for.
+func (c *classifier) learn(node *document.Node, parent string) {
+	if node == nil || node.Key == "hosts" && node.Kind == document.Sequence || node.Key == "host" && (parent == "spec" || parent == "destination") {
 		return
 	}
 	c.words[node.Key] = true
@@ -67,12 +114,12 @@ func (c *classifier) learn(node *document.Node) {
 	}) {
 		if part := strings.Trim(word, "*"); part == word {
 			c.words[word] = true
-		} else if part != "" {
+		} else if part != "" && !slices.Contains(c.partial, part) {
 			c.partial = append(c.partial, part)
 		}
 	}
 	for _, child := range node.Children {
-		c.learn(child)
+		c.learn(child, node.Key)
 	}
 }
 
@@ -94,7 +141,8 @@ var (
 // classOf returns a text that is equal for equal clients.
 func (c *classifier) classOf(m *Member) string {
 	_, account, _ := strings.Cut(m.Account(), "/sa/")
-	key := fmt.Appendln(nil, m.Object.Namespace, m.Proxy.Answer, m.Proxy.Ambient, m.underReview, mesh.IsRunning(m.Pod), c.sites.Client(m.Pod, m.IP), c.named(account), m.client.Logins)
+	key := fmt.Appendln(nil, m.Object.Namespace, m.Proxy.Answer, m.Proxy.Ambient, m.underReview, mesh.IsRunning(m.Pod), c.sites.Client(m.Pod, m.IP), c.named(account),
+		c.listings[m.Account()], m.client.Logins)
 	if c.words["ipBlock"] || c.words["ipBlocks"] || c.words["source.ip"] {
 		key = m.IP.AppendTo(key)
 	}
