@@ -71,7 +71,14 @@ func reportGrowth(ctx context.Context, p programs, e effort) error {
 	if err != nil {
 		return err
 	}
-	return printGrowth(os.Stdout, all)
+	if err := printGrowth(os.Stdout, all); err != nil {
+		return err
+	}
+	compared, err := measureComparisons(ctx, e)
+	if err != nil {
+		return err
+	}
+	return printComparisons(os.Stdout, compared)
 }
 
 // effort sets the number of repetitions.
