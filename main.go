@@ -1,5 +1,3 @@
-// Sluice makes Kafka and ZooKeeper pods work in an Istio mesh: as a CLI for manifests and
-// clusters, and as an admission webhook.
 package main
 
 import (
