@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -23,7 +24,12 @@ func (c *Cluster) LoadRegistry(ctx context.Context) error {
 	const unpack = "org.apache.maven.plugins:maven-dependency-plugin:2.8:unpack"
 	artifact := "io.apicurio:apicurio-registry-app:" + apicurioVersion + ":tar.gz:all"
 	dir, err := c.cached("apicurio", []string{artifact}, func(path string) error {
-		return run(ctx, "mvn", "--quiet", "--batch-mode", unpack, "-Dartifact="+artifact, "-DoutputDirectory="+path, "-DmarkersDirectory="+path)
+		if err := os.MkdirAll(path, 0o750); err != nil {
+			return err
+		}
+		// This version has no property for markersDirectory. It writes below the working directory, and
+		// skips an archive whose marker it finds there.
+		return run(ctx, "env", "--chdir", path, "mvn", "--quiet", "--batch-mode", unpack, "-Dartifact="+artifact, "-DoutputDirectory="+path)
 	})
 	if err != nil {
 		return err
