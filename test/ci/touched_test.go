@@ -96,7 +96,10 @@ func TestAChangeSelectsTheStagesThatItCanAffect(t *testing.T) {
 	}{
 		{file: "docs/roles.md"},
 		{file: "charts/README.md"},
-		{file: "policies/rules/acl/new.rego"},
+		{file: "policies/rules/acl/new_test.rego"},
+		{file: "policies/rules/acl/new.rego", count: 7, has: "test/apiserver"},
+		{file: "facts/pods/new.go", count: 6, has: "test/istio"},
+		{file: "internal/rules/tokenfacts/new.go", count: 6, has: "servers"},
 		{file: "cli/check.go"},
 		{file: "links/other_test.go"},
 		{file: "cli/rights/apply.go", count: 2, has: "servers"},
