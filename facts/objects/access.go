@@ -20,16 +20,16 @@ import (
 var accessTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Access)},
 		"the subject name (constant)",
-		(*podAccess).subject, (*podAccess).root),
+		func(*podAccess) any { return string(facts.Access) }, (*podAccess).root),
 	facts.Boolean("enters_pods",
 		"whether it grants exec, attach or ephemeral container access to the namespace's pods",
-		(*podAccess).enters, (*podAccess).place),
+		func(a *podAccess) any { return a.way != "" }, (*podAccess).place),
 	facts.Text("way", nil,
 		"the first such permission, such as pods/exec, or the ClusterRole that grants all of them; empty if there is none",
-		(*podAccess).wayIn, (*podAccess).place),
+		func(a *podAccess) any { return a.way }, (*podAccess).place),
 	facts.Text("pods_are_trusted", facts.Answers,
 		"whether the namespace or one of its Kafka workloads enforces principal-builder, so that any process in a broker pod can claim any identity",
-		(*podAccess).podsAreTrusted, (*podAccess).root),
+		func(a *podAccess) any { return string(a.trusted()) }, (*podAccess).root),
 	facts.Text("waypoint", nil,
 		"the waypoint, as NAMESPACE/NAME, whose service account is bound to a Role with Kafka rules; empty if there is none",
 		func(a *podAccess) any { return a.waypoint }, func(a *podAccess) facts.Place { return a.atWaypoint }),
@@ -156,9 +156,5 @@ func (a *podAccess) Named() facts.Subject { return facts.Access }
 func (a *podAccess) Called() string       { return a.Name.String() }
 func (a *podAccess) Within() facts.Home   { return a.Home }
 
-func (a *podAccess) subject() any        { return string(facts.Access) }
-func (a *podAccess) root() facts.Place   { return facts.At(a.Root) }
-func (a *podAccess) place() facts.Place  { return a.at }
-func (a *podAccess) enters() any         { return a.way != "" }
-func (a *podAccess) wayIn() any          { return a.way }
-func (a *podAccess) podsAreTrusted() any { return string(a.trusted()) }
+func (a *podAccess) root() facts.Place  { return facts.At(a.Root) }
+func (a *podAccess) place() facts.Place { return a.at }

@@ -89,8 +89,6 @@ func (a *acl) account() any {
 	}
 }
 
-func (a *acl) accountExists() any { return string(a.exists) }
-
 // anyAccountExists reports whether any service account that the principal can refer to exists.
 func (a *acl) anyAccountExists(ctx context.Context, state surroundings.Surroundings) mesh.Answer {
 	if !a.isAccount() {
@@ -107,10 +105,6 @@ func (a *acl) anyAccountExists(ctx context.Context, state surroundings.Surroundi
 		}
 	}
 	return answer
-}
-
-func (a *acl) principalIsGateway() any {
-	return a.isAccount() && slices.ContainsFunc(a.accounts, serviceAccount.isGateway)
 }
 
 func (a *acl) allowedWaypoint(ctx context.Context, state surroundings.Surroundings) (waypoint string) {

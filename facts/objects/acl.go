@@ -15,23 +15,23 @@ import (
 var aclTable = append([]facts.Row{
 	facts.Text("subject", []string{string(facts.ACL)},
 		"the subject name (constant)",
-		(*acl).subject, (*acl).whole),
+		func(*acl) any { return string(facts.ACL) }, (*acl).whole),
 	facts.Text("origin", []string{"strimzi", "koperator", "supertubes", "command", "role", "jikkou", "crossplane"},
 		"the source of the ACL: a Strimzi or Koperator KafkaUser, a Supertubes KafkaACL, a kafka-acls command, a RoleBinding or the annotation of a Role, or a resource of Jikkou or Crossplane",
-		(*acl).originName, (*acl).whole),
+		func(a *acl) any { return a.origin }, (*acl).whole),
 	facts.Text("namespace_in_mesh", facts.Answers,
 		"whether the pods in the namespace have a sidecar",
-		(*acl).namespaceInMesh, (*acl).whole),
+		func(a *acl) any { return string(a.inMesh) }, (*acl).whole),
 	facts.MeshMode("pods in the namespace that have no label of their own", func(a *acl) mesh.Mode { return a.mode }, (*acl).whole),
 	facts.Text("principal", nil,
 		"the principal, such as User:alice; variables that cannot be resolved are left as written",
-		(*acl).principalName, (*acl).principalPlace),
+		func(a *acl) any { return a.principal }, (*acl).principalPlace),
 	facts.Text("principal_kind", []string{"everyone", "anonymous", "named", "unknown"},
 		"everyone for User:*, anonymous for User:ANONYMOUS, named for any other known principal",
 		(*acl).principalKind, (*acl).principalPlace),
 	facts.Boolean("principal_is_gateway",
 		"whether the principal is a gateway's service account, which all of its clients share; recognized by account or namespace name",
-		(*acl).principalIsGateway, (*acl).principalPlace),
+		func(a *acl) any { return a.isAccount() && slices.ContainsFunc(a.accounts, serviceAccount.isGateway) }, (*acl).principalPlace),
 	facts.Text("waypoint", nil,
 		"the waypoint, as NAMESPACE/NAME, whose service account this ACL allows; empty if there is none",
 		func(a *acl) any { return a.waypoint }, (*acl).principalPlace),
@@ -43,46 +43,46 @@ var aclTable = append([]facts.Row{
 		(*acl).account, (*acl).principalPlace),
 	facts.Text("account_exists", facts.Answers,
 		"whether that service account exists; unknown unless the input includes it or has a complete listing of its namespace, as written by sluice context export",
-		(*acl).accountExists, (*acl).principalPlace),
+		func(a *acl) any { return string(a.exists) }, (*acl).principalPlace),
 	facts.Text("other_namespace", nil,
 		"the client's namespace if it differs from the cluster's; empty otherwise, or if either is unknown",
 		(*acl).otherNamespace, (*acl).principalPlace),
 	facts.Text("other_user", nil,
 		"a Koperator KafkaUser in another namespace that maps to the same principal, as namespace/name; empty if none is known",
-		(*acl).otherUser, (*acl).principalPlace),
+		func(a *acl) any { return a.other }, (*acl).principalPlace),
 	facts.Text("permission", []string{"allow", "deny"},
 		"the permission type",
-		(*acl).permissionType, (*acl).whole),
+		func(a *acl) any { return a.permission }, (*acl).whole),
 	facts.Text("resource", []string{"topic", "group", "cluster", "transactional-id", "other", "selector"},
 		"the resource type; selector for a KafkaResourceSelector that is not in the input",
-		(*acl).resourceType, (*acl).resourcePlace),
+		func(a *acl) any { return a.resource }, (*acl).resourcePlace),
 	facts.Text("resource_name", nil,
 		"the resource name or prefix",
-		(*acl).resourceName, (*acl).namePlace),
+		func(a *acl) any { return a.name }, (*acl).namePlace),
 	facts.Text("pattern", []string{"literal", "prefixed", "filter"},
 		"the pattern type; filter for match and any, which are only valid in filters",
-		(*acl).patternType, (*acl).patternPlace),
+		func(a *acl) any { return a.pattern }, (*acl).patternPlace),
 	facts.Text("scope", []string{"all", "broad", "narrow", "unknown"},
 		"how many resources it matches: all, broad for a prefix of one or two characters, narrow for anything more specific",
 		(*acl).scope, (*acl).namePlace),
 	facts.Text("operation", nil,
 		"the operation in Kafka's spelling, such as AlterConfigs; \"act as NAME\" for a Supertubes role other than producer or consumer",
-		(*acl).operationName, (*acl).operationPlace),
+		func(a *acl) any { return a.operation }, (*acl).operationPlace),
 	facts.Text("host", nil,
 		"the client host that it matches; * for all",
-		(*acl).hostName, (*acl).hostPlace),
+		func(a *acl) any { return a.host }, (*acl).hostPlace),
 	facts.Text("void_by", []string{"", "deny", "allow"},
 		"the kind of ACL that makes it ineffective, for the same principal or User:*: an overriding deny, or an allow that covers it",
-		(*acl).voidBy, (*acl).operationPlace),
+		func(a *acl) any { return a.void }, (*acl).operationPlace),
 	facts.Text("void_operations", nil,
 		"the operations of a grant that are ineffective for the same reason; only set on the first of them, and empty if the grant repeats only part of another",
-		(*acl).voidOperations, (*acl).operationPlace),
+		func(a *acl) any { return operationsOf(a.voids) }, (*acl).operationPlace),
 	facts.Text("changes", nil,
 		"the operations of a grant that modify a topic or group; only set on the first of them",
-		(*acl).changedOperations, (*acl).operationPlace),
+		func(a *acl) any { return operationsOf(a.changes) }, (*acl).operationPlace),
 	facts.Boolean("written_twice",
 		"whether the ACL that makes it redundant is an exact duplicate",
-		(*acl).writtenTwice, (*acl).operationPlace),
+		func(a *acl) any { return a.void == "allow" && !a.broader }, (*acl).operationPlace),
 }, featurefacts.Rows(func(a *acl) *featurefacts.Partitions { return &a.partitions }, (*acl).namePlace)...)
 
 // acl allows or denies one operation on one resource for one principal.
@@ -127,28 +127,13 @@ func (a *acl) Named() facts.Subject { return facts.ACL }
 func (a *acl) Called() string       { return "an ACL in " + a.Name.String() }
 func (a *acl) Within() facts.Home   { return a.Home }
 
-func (a *acl) subject() any                { return string(facts.ACL) }
 func (a *acl) whole() facts.Place          { return a.entry }
-func (a *acl) originName() any             { return a.origin }
-func (a *acl) namespaceInMesh() any        { return string(a.inMesh) }
-func (a *acl) principalName() any          { return a.principal }
 func (a *acl) principalPlace() facts.Place { return a.atPrincipal }
-func (a *acl) permissionType() any         { return a.permission }
-func (a *acl) resourceType() any           { return a.resource }
 func (a *acl) resourcePlace() facts.Place  { return a.atResource }
-func (a *acl) resourceName() any           { return a.name }
 func (a *acl) namePlace() facts.Place      { return a.atName }
-func (a *acl) patternType() any            { return a.pattern }
 func (a *acl) patternPlace() facts.Place   { return a.atPattern }
-func (a *acl) operationName() any          { return a.operation }
 func (a *acl) operationPlace() facts.Place { return a.atOperation }
-func (a *acl) hostName() any               { return a.host }
 func (a *acl) hostPlace() facts.Place      { return a.atHost }
-func (a *acl) voidBy() any                 { return a.void }
-func (a *acl) voidOperations() any         { return operationsOf(a.voids) }
-func (a *acl) changedOperations() any      { return operationsOf(a.changes) }
-func (a *acl) writtenTwice() any           { return a.void == "allow" && !a.broader }
-func (a *acl) otherUser() any              { return a.other }
 
 // operationsOf lists the operations of a grant's ACLs, which repeat them for each principal.
 func operationsOf(acls []*acl) string {

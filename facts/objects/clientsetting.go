@@ -19,10 +19,10 @@ import (
 var clientSettingTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.ClientSetting)},
 		"the subject name (constant)",
-		(*clientSetting).subject, (*clientSetting).place),
+		func(*clientSetting) any { return string(facts.ClientSetting) }, (*clientSetting).place),
 	facts.Text("setting", nil,
 		"the setting as written, such as api.version.request=false",
-		(*clientSetting).setting, (*clientSetting).place),
+		func(c *clientSetting) any { return c.text }, (*clientSetting).place),
 	facts.Text("support", []string{"", "refused"},
 		"refused if the setting makes the client produce and fetch with request versions that Kafka 4 removed; empty otherwise",
 		(*clientSetting).support, (*clientSetting).place),
@@ -116,9 +116,7 @@ func (c *clientSetting) Named() facts.Subject { return facts.ClientSetting }
 func (c *clientSetting) Called() string       { return "a setting in " + c.Name.String() }
 func (c *clientSetting) Within() facts.Home   { return c.Home }
 
-func (c *clientSetting) subject() any       { return string(facts.ClientSetting) }
 func (c *clientSetting) place() facts.Place { return facts.PlaceOf(c.at) }
-func (c *clientSetting) setting() any       { return c.text }
 
 func (c *clientSetting) support() any {
 	number := catalogue.VersionNumber(c.version)

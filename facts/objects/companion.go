@@ -15,16 +15,16 @@ const koperatorCompanion facts.Subject = "koperator-companion"
 var missingCompanionTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziCompanion), string(koperatorCompanion)},
 		"the subject name",
-		(*missingCompanion).subject, (*missingCompanion).name),
+		func(m *missingCompanion) any { return string(m.named) }, (*missingCompanion).name),
 	facts.Text("companion_kind", []string{surroundings.PeerAuthentication.Name, surroundings.AuthorizationPolicy.Name, surroundings.DestinationRule.Name},
 		"the kind of the object",
-		(*missingCompanion).kind, (*missingCompanion).name),
+		func(m *missingCompanion) any { return m.companion.Object.Kind }, (*missingCompanion).name),
 	facts.Text("companion", nil,
 		"its name, which is that of the pods or Service that it applies to",
-		(*missingCompanion).objectName, (*missingCompanion).name),
+		func(m *missingCompanion) any { return m.companion.Object.Name }, (*missingCompanion).name),
 	facts.Boolean("lacks_companion",
 		"always true: the subject only exists with --complete, where sluice companions would write the object",
-		(*missingCompanion).lacks, (*missingCompanion).lackPlace),
+		func(*missingCompanion) any { return true }, (*missingCompanion).lackPlace),
 }
 
 // missingCompanion is an object that sluice companions would write for a Kafka resource.
@@ -50,10 +50,6 @@ func (m *missingCompanion) Named() facts.Subject { return m.named }
 func (m *missingCompanion) Called() string       { return m.companion.Object.String() }
 func (m *missingCompanion) Within() facts.Home   { return m.Home }
 
-func (m *missingCompanion) subject() any      { return string(m.named) }
-func (m *missingCompanion) kind() any         { return m.companion.Object.Kind }
-func (m *missingCompanion) objectName() any   { return m.companion.Object.Name }
-func (m *missingCompanion) lacks() any        { return true }
 func (m *missingCompanion) name() facts.Place { return facts.Nearest(m.Root, "metadata", "name") }
 
 func (m *missingCompanion) lackPlace() facts.Place {

@@ -17,7 +17,7 @@ import (
 var connectionTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Connection)},
 		"the subject name (constant)",
-		(*Connection).subject, (*Connection).place),
+		func(*Connection) any { return string(facts.Connection) }, (*Connection).place),
 	facts.Text("target", nil,
 		"the destination, as host:port",
 		(*Connection).target, (*Connection).place),
@@ -29,28 +29,28 @@ var connectionTable = []facts.Row{
 		(*Connection).clientKind, (*Connection).place),
 	facts.Text("depends_on", dependencies,
 		"for one of an operator's or the Roles controller's connections that a visible policy may block, what else decides: policies that are not visible, whether the nodes have sidecars, the sidecar and identity of an operator that is not visible, or the config and labels of a controller that is not visible; empty if the result is certain",
-		(*Connection).dependsOn, (*Connection).place),
+		func(c *Connection) any { return string(c.DependsOn) }, (*Connection).place),
 	facts.Boolean("lacks_rule",
 		"whether DestinationRules from sluice companions would fix it, because the servers have no sidecar and a wildcard rule makes clients use mTLS",
-		(*Connection).lacksRule, (*Connection).lacksRulePlace),
+		func(c *Connection) any { return c.Missing != nil }, (*Connection).lacksRulePlace),
 	facts.Boolean("told_inside",
 		"whether an external client connects through a gateway and is then given an advertised address that only resolves inside the cluster",
-		(*Connection).advertisesInternalAddress, (*Connection).place),
+		func(c *Connection) any { return !c.isDirect() && c.failsWith(verdict.LinkAdvertised) }, (*Connection).place),
 	facts.Boolean("one_route",
 		"whether a gateway routes an external client's hostname to the wrong Service, because it terminates TLS or accepts plaintext and has one route for all hostnames",
-		(*Connection).oneRoute, (*Connection).place),
+		func(c *Connection) any { return c.failsWith(verdict.LinkOneRoute) }, (*Connection).place),
 	facts.Text("obstacle", []string{"", string(links.ClosedHBONEPort), string(links.HeadlessAddress), string(links.LiteralDomain), string(links.DeniedWaypoint)},
 		"what blocks a whole class of clients in a mesh with ambient mode, none of which need be visible; the other facts then describe the server. Empty for the connection of one client",
-		(*Connection).obstacle, (*Connection).place),
+		func(c *Connection) any { return string(c.Obstacle) }, (*Connection).place),
 	facts.Boolean("clients_seen",
 		"for an obstacle, whether it blocks all clients in the mesh, or a visible workload may be among those that it blocks",
-		(*Connection).clientsSeen, (*Connection).place),
+		func(c *Connection) any { return c.ClientsSeen }, (*Connection).place),
 	facts.Text("because", nil,
 		"why the connection fails, as a sentence fragment",
 		(*Connection).because, (*Connection).place),
 	facts.Text("mend", nil,
 		"the fix that sluice can-connect suggests; empty if there is no clear fix",
-		(*Connection).advice, (*Connection).place),
+		func(c *Connection) any { return c.Fix }, (*Connection).place),
 	facts.Number("port",
 		"the Service port that the client connects to",
 		(*Connection).port, (*Connection).protocolPlace),
@@ -68,7 +68,7 @@ var connectionTable = []facts.Row{
 		(*Connection).serves, (*Connection).place),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the client has a sidecar",
-		(*Connection).inMesh, (*Connection).place),
+		func(c *Connection) any { return string(c.From.Sidecar()) }, (*Connection).place),
 	facts.Boolean("istio_seen",
 		"whether the client has a sidecar or is in ambient mode",
 		func(c *Connection) any { return c.From.Proxy.Meshed() == mesh.Yes }, (*Connection).place),
@@ -169,8 +169,7 @@ func (c *Connection) Occurrences(fact string) (all []about.Item) {
 	return all
 }
 
-func (c *Connection) subject() any { return string(facts.Connection) }
-func (c *Connection) target() any  { return c.To }
+func (c *Connection) target() any { return c.To }
 func (c *Connection) cutOff() any {
 	return c.DependsOn == "" && c.Obstacle == "" && Ending(c.Connection) != nil && !c.failsWith(verdict.LinkAdvertised) && !c.failsWith(verdict.LinkOneRoute)
 }
@@ -187,21 +186,10 @@ func (c *Connection) clientKind() any {
 	return cmp.Or(string(c.Kind), "client")
 }
 
-func (c *Connection) dependsOn() any { return string(c.DependsOn) }
-
-func (c *Connection) obstacle() any    { return string(c.Obstacle) }
-func (c *Connection) clientsSeen() any { return c.ClientsSeen }
-
 func (c *Connection) failsWith(code verdict.Code) bool {
 	ending := Ending(c.Connection)
 	return ending != nil && ending.Code == code
 }
-
-func (c *Connection) advertisesInternalAddress() any {
-	return !c.isDirect() && c.failsWith(verdict.LinkAdvertised)
-}
-
-func (c *Connection) oneRoute() any { return c.failsWith(verdict.LinkOneRoute) }
 
 func (c *Connection) because() any {
 	because := c.Because
@@ -224,10 +212,6 @@ func (c *Connection) because() any {
 		return fmt.Sprintf("%s; %d other clients are also affected", because, c.Others)
 	}
 }
-
-func (c *Connection) advice() any { return c.Fix }
-
-func (c *Connection) lacksRule() any { return c.Missing != nil }
 
 func (c *Connection) lacksRulePlace() facts.Place {
 	at := c.place()

@@ -21,16 +21,16 @@ import (
 var dialTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Dial)},
 		"the subject name (constant)",
-		(*dial).subject, (*dial).place),
+		func(*dial) any { return string(facts.Dial) }, (*dial).place),
 	facts.Text("program", nil,
 		"the program, such as nc",
-		(*dial).programName, (*dial).place),
+		func(d *dial) any { return d.program }, (*dial).place),
 	facts.Text("target", nil,
 		"the destination, as host:port",
 		(*dial).target, (*dial).place),
 	facts.Boolean("only_connects",
 		"whether it only opens a connection and does not wait for a response",
-		(*dial).onlyConnects, (*dial).place),
+		func(d *dial) any { return d.to.Opens }, (*dial).place),
 	facts.Text("proxy", []string{"there", "absent", "unknown"},
 		"whether the connection goes through the pod's sidecar: absent for an init container that runs before a classic sidecar, unknown for an init container if the sidecar type depends on the mesh default",
 		(*dial).proxy, (*dial).place),
@@ -39,7 +39,7 @@ var dialTable = []facts.Row{
 		(*dial).refused, (*dial).place),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
-		(*dial).inMesh, (*dial).place),
+		func(d *dial) any { return string(d.membership.Answer) }, (*dial).place),
 	facts.MeshMode("the pod", func(d *dial) mesh.Mode { return d.membership.Mode() }, (*dial).place),
 }
 
@@ -114,12 +114,8 @@ func (d *dial) Named() facts.Subject { return facts.Dial }
 func (d *dial) Called() string       { return "a command in " + d.Name.String() }
 func (d *dial) Within() facts.Home   { return d.Home }
 
-func (d *dial) subject() any       { return string(facts.Dial) }
 func (d *dial) place() facts.Place { return facts.PlaceOf(d.to.At) }
-func (d *dial) programName() any   { return d.program }
 func (d *dial) target() any        { return d.to.String() }
-func (d *dial) onlyConnects() any  { return d.to.Opens }
-func (d *dial) inMesh() any        { return string(d.membership.Answer) }
 
 // isInit reports whether the command runs in an init container.
 func (d *dial) isInit() bool { return d.container.Parent().Key == "initContainers" }

@@ -14,7 +14,7 @@ import (
 var entityOperatorTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziEntityOperator)},
 		"the subject name (constant)",
-		(*entityOperator).subject, (*entityOperator).root),
+		func(*entityOperator) any { return string(facts.StrimziEntityOperator) }, (*entityOperator).root),
 	facts.Boolean("watches_elsewhere",
 		"whether its watchedNamespace differs from the Kafka resource's namespace",
 		(*entityOperator).watchesElsewhere, (*entityOperator).watchedPlace),
@@ -23,13 +23,13 @@ var entityOperatorTable = []facts.Row{
 		(*entityOperator).watched, (*entityOperator).watchedPlace),
 	facts.Boolean("deletes_mesh_acls",
 		"whether it is a User Operator that deletes the ACLs of service accounts, in a cluster that has mesh identity or is migrating to it",
-		(*entityOperator).deletesMeshACLs, (*entityOperator).root),
+		func(o *entityOperator) any { return o.risk.kind == riskPattern || o.risk.kind == riskCertain }, (*entityOperator).root),
 	facts.Text("mesh_identity", nil,
 		"the SPIFFE ID of the first service account that is a super user of the cluster or gets an ACL from a Job in the namespace; empty if there is none",
-		(*entityOperator).meshIdentity, (*entityOperator).root),
+		func(o *entityOperator) any { return o.identity }, (*entityOperator).root),
 	facts.Text("ignored_users", nil,
 		"the User Operator's STRIMZI_IGNORED_USERS_PATTERN, which matches the users whose ACLs it keeps; empty if unset",
-		(*entityOperator).ignoredUsers, (*entityOperator).ignoredUsersPlace),
+		func(o *entityOperator) any { return o.ignored.Pattern }, (*entityOperator).ignoredUsersPlace),
 	facts.Boolean("ignored_users_set",
 		"whether the resource has that variable, even without a value",
 		func(o *entityOperator) any { return o.ignored.Entry != nil }, (*entityOperator).ignoredUsersPlace),
@@ -73,7 +73,6 @@ func (o *entityOperator) Named() facts.Subject { return facts.StrimziEntityOpera
 func (o *entityOperator) Called() string       { return "the Entity Operator of " + o.Name.String() }
 func (o *entityOperator) Within() facts.Home   { return o.Home }
 
-func (o *entityOperator) subject() any              { return string(facts.StrimziEntityOperator) }
 func (o *entityOperator) root() facts.Place         { return facts.At(o.node) }
 func (o *entityOperator) watched() any              { return o.node.Get("watchedNamespace").Text() }
 func (o *entityOperator) watchedPlace() facts.Place { return facts.Nearest(o.node, "watchedNamespace") }
@@ -85,17 +84,10 @@ func (o *entityOperator) watchesElsewhere() any {
 	return own != "" && o.watched() != "" && o.watched() != own
 }
 
-func (o *entityOperator) meshIdentity() any { return o.identity }
-func (o *entityOperator) ignoredUsers() any { return o.ignored.Pattern }
-
 // ignoredUsersPlace returns the variable's value, or the env list if it is unset.
 func (o *entityOperator) ignoredUsersPlace() facts.Place {
 	if entry := o.ignored.Entry; entry != nil {
 		return facts.Nearest(entry, "value")
 	}
 	return facts.Nearest(o.Root, "spec", "entityOperator", "template", "userOperatorContainer", "env")
-}
-
-func (o *entityOperator) deletesMeshACLs() any {
-	return o.risk.kind == riskPattern || o.risk.kind == riskCertain
 }

@@ -14,13 +14,13 @@ import (
 var envoyPatchTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.EnvoyPatch)},
 		"the subject name (constant)",
-		(*envoyPatch).subject, (*envoyPatch).root),
+		func(*envoyPatch) any { return string(facts.EnvoyPatch) }, (*envoyPatch).root),
 	facts.Text("filter", nil,
 		"the name of the filter that the patch adds, such as envoy.filters.network.kafka_broker",
-		(*envoyPatch).filter, (*envoyPatch).filterPlace),
+		func(p *envoyPatch) any { return filterOf(p.patch) }, (*envoyPatch).filterPlace),
 	facts.Boolean("filter_is_built_in",
 		"whether Istio's Envoy build includes that filter",
-		(*envoyPatch).isBuiltIn, (*envoyPatch).filterPlace),
+		func(p *envoyPatch) any { return !notBuiltIn[filterOf(p.patch)] }, (*envoyPatch).filterPlace),
 }
 
 // notBuiltIn lists Envoy's Kafka filters. They are contrib extensions, of which Istio's proxy
@@ -63,16 +63,10 @@ func (p *envoyPatch) Named() facts.Subject { return facts.EnvoyPatch }
 func (p *envoyPatch) Called() string       { return "a patch in " + p.Name.String() }
 func (p *envoyPatch) Within() facts.Home   { return p.Home }
 
-func (p *envoyPatch) subject() any      { return string(facts.EnvoyPatch) }
 func (p *envoyPatch) root() facts.Place { return facts.At(p.patch) }
-func (p *envoyPatch) filter() any       { return filterOf(p.patch) }
 func (p *envoyPatch) filterPlace() facts.Place {
 	if named := p.patch.At("patch", "value", "typed_config", "@type"); named != nil {
 		return facts.At(named)
 	}
 	return facts.Nearest(p.patch, "patch", "value", "name")
-}
-
-func (p *envoyPatch) isBuiltIn() any {
-	return !notBuiltIn[filterOf(p.patch)]
 }

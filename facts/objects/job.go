@@ -19,14 +19,14 @@ import (
 var jobTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Job)},
 		"the subject name (constant)",
-		(*job).subject, (*job).pod),
+		func(*job) any { return string(facts.Job) }, (*job).pod),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
-		(*job).inMesh, (*job).pod),
+		func(j *job) any { return string(j.membership.Answer) }, (*job).pod),
 	facts.MeshMode("the pod", func(j *job) mesh.Mode { return j.membership.Mode() }, (*job).pod),
 	facts.Text("sidecar", []string{"native", "classic", "unknown"},
 		"the sidecar type, from the injected container or the annotation; unknown if the mesh default applies",
-		(*job).sidecar, (*job).sidecarPlace),
+		func(j *job) any { return pods.SidecarKind(j.Workload) }, (*job).sidecarPlace),
 	facts.Boolean("quits_proxy",
 		"whether a container in the pod stops the sidecar",
 		(*job).quitsProxy, (*job).pod),
@@ -67,10 +67,7 @@ func (j *job) Named() facts.Subject { return facts.Job }
 func (j *job) Called() string       { return j.Name.String() }
 func (j *job) Within() facts.Home   { return j.Home }
 
-func (j *job) subject() any     { return string(facts.Job) }
 func (j *job) pod() facts.Place { return facts.At(j.Pod) }
-func (j *job) inMesh() any      { return string(j.membership.Answer) }
-func (j *job) sidecar() any     { return pods.SidecarKind(j.Workload) }
 
 func (j *job) sidecarPlace() facts.Place { return pods.SidecarPlace(j.Workload) }
 

@@ -21,16 +21,16 @@ import (
 var mirrorTable = append([]facts.Row{
 	facts.Text("subject", []string{string(facts.Mirror)},
 		"the subject name (constant)",
-		(*mirror).subject, (*mirror).place),
+		func(*mirror) any { return string(facts.Mirror) }, (*mirror).place),
 	facts.Text("source", nil,
 		"the alias of the source cluster; empty for the flows of an unreadable config",
-		(*mirror).sourceName, (*mirror).place),
+		func(m *mirror) any { return m.from }, (*mirror).place),
 	facts.Text("target", nil,
 		"the alias of the target cluster",
-		(*mirror).targetName, (*mirror).place),
+		func(m *mirror) any { return m.to }, (*mirror).place),
 	facts.Text("address", nil,
 		"the source's bootstrap servers, as written; empty for a KafkaConnector",
-		(*mirror).address, (*mirror).place),
+		func(m *mirror) any { return m.source }, (*mirror).place),
 	facts.Text("reads_itself", []string{"", "topics", "records"},
 		"what grows without bound because source and target are the same cluster: topics, or records if topic names are preserved; empty if there is no loop or it is unknown",
 		(*mirror).readsItself, (*mirror).place),
@@ -202,10 +202,6 @@ func (m *mirror) Called() string {
 	return "the mirror from " + m.from + " to " + m.to
 }
 
-func (m *mirror) subject() any       { return string(facts.Mirror) }
-func (m *mirror) sourceName() any    { return m.from }
-func (m *mirror) targetName() any    { return m.to }
-func (m *mirror) address() any       { return m.source }
 func (m *mirror) place() facts.Place { return facts.PlaceOf(m.at) }
 
 // originOf returns the pod of an object as the origin of name lookups.

@@ -104,8 +104,6 @@ func (c connectors) agreeOn(property, otherwise string) offsetCondition {
 
 func isCustomPolicy(class string) bool { return !strings.HasPrefix(class, mirrorPackage) }
 
-func (m *mirror) syncsOffsets() any { return m.unless(m.offsets().holds, mesh.No) }
-
 func (m *mirror) offsetsNeed() any {
 	switch offsets := m.offsets(); {
 	case offsets.holds == mesh.No && m.connectors.doubtful:

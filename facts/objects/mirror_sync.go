@@ -26,7 +26,7 @@ var mirrorSyncFacts = []facts.Row{
 		(*mirror).syncsACLs, (*mirror).aclsPlace),
 	facts.Text("syncs_offsets", answersOrEmpty,
 		"whether it commits the offsets of consumer groups in the target; empty for a KafkaConnector other than the checkpoint connector",
-		(*mirror).syncsOffsets, (*mirror).offsetsPlace),
+		func(m *mirror) any { return m.unless(m.offsets().holds, mesh.No) }, (*mirror).offsetsPlace),
 	facts.Text("offsets_need", nil,
 		"the change that would make it do so, or what to verify if syncs_offsets is unknown; otherwise empty",
 		(*mirror).offsetsNeed, (*mirror).offsetsPlace),

@@ -22,10 +22,10 @@ import (
 var operatorTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Operator)},
 		"the subject name (constant)",
-		(*operator).subject, (*operator).pod),
+		func(*operator) any { return string(facts.Operator) }, (*operator).pod),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
-		(*operator).inMesh, (*operator).inMeshPlace),
+		func(o *operator) any { return string(o.membership.Answer) }, (*operator).inMeshPlace),
 	facts.MeshMode("the pod", func(o *operator) mesh.Mode { return o.membership.Mode() }, (*operator).inMeshPlace),
 	facts.Text("strict_cluster", nil,
 		"the first cluster in the input that it manages and whose servers require mTLS; empty if there is none",
@@ -41,10 +41,10 @@ var operatorTable = []facts.Row{
 		(*operator).fix, (*operator).inMeshPlace),
 	facts.Text("client_kind", []string{string(OperatorClient)},
 		"always operator, as for an operator's connection",
-		(*operator).clientKind, (*operator).pod),
+		func(*operator) any { return string(OperatorClient) }, (*operator).pod),
 	facts.Text("depends_on", dependencies,
 		"always empty: only certain results are reported for the pod",
-		(*operator).dependsOn, (*operator).pod),
+		func(*operator) any { return "" }, (*operator).pod),
 }
 
 // operator is the pod of an operator that connects to the servers of its clusters.
@@ -183,9 +183,7 @@ func (o *operator) Named() facts.Subject { return facts.Operator }
 func (o *operator) Called() string       { return o.Name.String() }
 func (o *operator) Within() facts.Home   { return o.Home }
 
-func (o *operator) subject() any     { return string(facts.Operator) }
 func (o *operator) pod() facts.Place { return facts.At(o.Pod) }
-func (o *operator) inMesh() any      { return string(o.membership.Answer) }
 
 func (o *operator) inMeshPlace() facts.Place { return facts.At(o.membership.Node) }
 
@@ -195,9 +193,6 @@ func (o *operator) strictCluster() any {
 	}
 	return ""
 }
-
-func (o *operator) clientKind() any { return string(OperatorClient) }
-func (o *operator) dependsOn() any  { return "" }
 
 func (o *operator) cutOff() any {
 	mode := o.membership.Mode()

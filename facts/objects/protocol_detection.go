@@ -52,5 +52,3 @@ func (c *Connection) serves() any {
 	}
 	return "zookeeper"
 }
-
-func (c *Connection) inMesh() any { return string(c.From.Sidecar()) }

@@ -16,10 +16,10 @@ import (
 var sidecarTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Sidecar)},
 		"the subject name (constant)",
-		(*sidecar).subject, (*sidecar).place),
+		func(*sidecar) any { return string(facts.Sidecar) }, (*sidecar).place),
 	facts.Text("container", nil,
 		"the container name, such as kroxylicious-proxy",
-		(*sidecar).named, (*sidecar).place),
+		func(s *sidecar) any { return s.container.Get("name").Text() }, (*sidecar).place),
 	facts.Text("proxy", []string{"first", "later", "unknown"},
 		"whether istio-proxy starts before it; unknown if the sidecar type depends on the mesh default",
 		(*sidecar).proxy, (*sidecar).place),
@@ -31,7 +31,7 @@ var sidecarTable = []facts.Row{
 		(*sidecar).startupRefused, (*sidecar).place),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have istio-proxy",
-		(*sidecar).inMesh, (*sidecar).place),
+		func(s *sidecar) any { return string(s.membership.Answer) }, (*sidecar).place),
 	facts.MeshMode("the pod", func(s *sidecar) mesh.Mode { return s.membership.Mode() }, (*sidecar).place),
 }
 
@@ -68,10 +68,6 @@ func sidecars(ctx context.Context, w *workload.Workload, in facts.Home, state su
 func (s *sidecar) Named() facts.Subject { return facts.Sidecar }
 func (s *sidecar) Called() string       { return "container " + s.container.Get("name").Text() }
 func (s *sidecar) Within() facts.Home   { return s.Home }
-
-func (s *sidecar) subject() any { return string(facts.Sidecar) }
-func (s *sidecar) named() any   { return s.container.Get("name").Text() }
-func (s *sidecar) inMesh() any  { return string(s.membership.Answer) }
 
 func (s *sidecar) place() facts.Place { return facts.Nearest(s.container, "startupProbe") }
 

@@ -18,22 +18,22 @@ import (
 var streamsTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Streams)},
 		"the subject name (constant)",
-		(*streams).subject, (*streams).place),
+		func(*streams) any { return string(facts.Streams) }, (*streams).place),
 	facts.Text("container", nil,
 		"the name of its container",
-		(*streams).containerName, (*streams).place),
+		func(s *streams) any { return s.container.Get("name").Text() }, (*streams).place),
 	facts.Text("advertised", []string{"", "pod-ip", "host-ip", "ip"},
 		"the kind of address that its instances advertise, if it is unknown to the mesh",
-		(*streams).advertised, (*streams).place),
+		func(s *streams) any { return s.kind }, (*streams).place),
 	facts.Text("advertised_mtls", []string{"strict", "permissive", "disable", "unknown"},
 		"the PeerAuthentication mode on the port of that address",
-		(*streams).advertisedMTLS, (*streams).place),
+		func(s *streams) any { return s.mtls }, (*streams).place),
 	facts.Text("advertised_name", nil,
 		"the variable that sets the address, such as APPLICATION_SERVER",
-		(*streams).advertisedName, (*streams).place),
+		func(s *streams) any { return s.setting.Get("name").Text() }, (*streams).place),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
-		(*streams).inMesh, (*streams).place),
+		func(s *streams) any { return string(s.inside.Answer) }, (*streams).place),
 	facts.MeshMode("the pod", func(s *streams) mesh.Mode { return s.inside.Mode() }, (*streams).place),
 }
 
@@ -77,13 +77,6 @@ func streamsOf(ctx context.Context, w *workload.Workload, in facts.Home, state s
 func (s *streams) Named() facts.Subject { return facts.Streams }
 func (s *streams) Called() string       { return "container " + s.container.Get("name").Text() }
 func (s *streams) Within() facts.Home   { return s.Home }
-
-func (s *streams) subject() any        { return string(facts.Streams) }
-func (s *streams) containerName() any  { return s.container.Get("name").Text() }
-func (s *streams) advertisedName() any { return s.setting.Get("name").Text() }
-func (s *streams) inMesh() any         { return string(s.inside.Answer) }
-func (s *streams) advertised() any     { return s.kind }
-func (s *streams) advertisedMTLS() any { return s.mtls }
 
 func (s *streams) place() facts.Place {
 	if s.setting.Get("value") != nil {

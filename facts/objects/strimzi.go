@@ -17,25 +17,25 @@ import (
 var strimziListenerTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziListener)},
 		"the subject name (constant)",
-		(*strimziListener).subject, (*strimziListener).root),
+		func(*strimziListener) any { return string(facts.StrimziListener) }, (*strimziListener).root),
 	facts.Text("listener", nil,
 		"the name of the listener",
-		(*strimziListener).listenerName, (*strimziListener).root),
+		func(l *strimziListener) any { return l.node.Get("name").Text() }, (*strimziListener).root),
 	facts.Boolean("host_refused",
 		"whether it sets a host that its type does not support, which makes Strimzi reject the resource",
-		(*strimziListener).hostRefused, (*strimziListener).hostPlace),
+		func(l *strimziListener) any { return l.unsupportedHost() != nil }, (*strimziListener).hostPlace),
 	facts.Boolean("authenticates",
 		"whether it authenticates clients",
 		func(l *strimziListener) any { return !l.isOpen() }, (*strimziListener).authenticationPlace),
 	facts.Boolean("cluster_authorizes",
 		"whether the Kafka resource has an authorizer",
-		(*strimziListener).clusterAuthorizes, (*strimziListener).root),
+		func(l *strimziListener) any { return l.Root.At("spec", "kafka", "authorization") != nil }, (*strimziListener).root),
 	facts.Boolean("anonymous_super_user",
 		"whether ANONYMOUS is a super user of the Kafka resource, or Strimzi may make it one because the annotation strimzi.io/internal-cluster-security turns authentication off",
 		(*strimziListener).anonymousSuperUser, (*strimziListener).root),
 	facts.Boolean("listener_offered",
 		"whether it is exposed outside the cluster without authentication",
-		(*strimziListener).offered, (*strimziListener).typePlace),
+		func(l *strimziListener) any { return l.outside() }, (*strimziListener).typePlace),
 	facts.Text("open_listener", nil,
 		"the listener's name if it is exposed without authentication; empty otherwise",
 		(*strimziListener).openListener, (*strimziListener).typePlace),
@@ -44,7 +44,7 @@ var strimziListenerTable = []facts.Row{
 		(*strimziListener).openListenerWay, (*strimziListener).typePlace),
 	facts.Boolean("open_listener_refuses",
 		"always false: the mesh's effect on external clients is checked on the pods",
-		(*strimziListener).openListenerRefuses, (*strimziListener).typePlace),
+		func(*strimziListener) any { return false }, (*strimziListener).typePlace),
 	facts.Boolean("has_mesh_identity",
 		"whether its listenerConfig names the SSL engine of Sluice's plugin",
 		func(l *strimziListener) any { return strimzi.UsesMeshIdentity(l.node) }, (*strimziListener).authenticationPlace),
@@ -63,25 +63,25 @@ var strimziListenerTable = []facts.Row{
 var strimziSuperUserTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziSuperUser)},
 		"the subject name (constant)",
-		(*strimziSuperUser).subject, (*strimziSuperUser).root),
+		func(*strimziSuperUser) any { return string(facts.StrimziSuperUser) }, (*strimziSuperUser).root),
 	facts.Text("super_user", nil,
 		"the entry as written",
-		(*strimziSuperUser).written, (*strimziSuperUser).root),
+		func(u *strimziSuperUser) any { return u.node.Text() }, (*strimziSuperUser).root),
 	facts.Boolean("super_user_has_type",
 		"whether it starts with User:, which the operator prepends to every entry",
-		(*strimziSuperUser).hasType, (*strimziSuperUser).root),
+		func(u *strimziSuperUser) any { return strings.HasPrefix(u.node.Text(), "User:") }, (*strimziSuperUser).root),
 	facts.Boolean("super_users_anonymous",
 		"whether it is ANONYMOUS",
 		(*strimziSuperUser).anonymous, (*strimziSuperUser).root),
 	facts.Boolean("anonymous_removable",
 		"whether it is ANONYMOUS and removing it cannot lock a client out",
-		(*strimziSuperUser).removable, (*strimziSuperUser).root),
+		func(u *strimziSuperUser) any { return u.anonymous() == true && u.anonymousRemovable() }, (*strimziSuperUser).root),
 	facts.Text("anonymous_remedy", nil,
 		"the steps to remove it if it is ANONYMOUS; empty otherwise",
 		(*strimziSuperUser).remedy, (*strimziSuperUser).root),
 	facts.Text("authorizer", nil,
 		"the authorization type",
-		(*strimziSuperUser).authorizer, (*strimziSuperUser).root),
+		func(u *strimziSuperUser) any { return u.Root.At("spec", "kafka", "authorization", "type").Text() }, (*strimziSuperUser).root),
 	facts.Text("waypoint", nil,
 		"the waypoint, as NAMESPACE/NAME, whose service account the entry names; empty if there is none",
 		func(u *strimziSuperUser) any { return u.waypoint }, (*strimziSuperUser).root),
@@ -117,9 +117,7 @@ func (l *strimziListener) Named() facts.Subject { return facts.StrimziListener }
 func (l *strimziListener) Called() string       { return "a listener of " + l.Name.String() }
 func (l *strimziListener) Within() facts.Home   { return l.Home }
 
-func (l *strimziListener) subject() any      { return string(facts.StrimziListener) }
 func (l *strimziListener) root() facts.Place { return facts.At(l.node) }
-func (l *strimziListener) listenerName() any { return l.node.Get("name").Text() }
 
 // unsupportedHost returns a host field that Strimzi does not allow for the listener's type
 // (ListenersValidator.java), or nil.
@@ -136,8 +134,6 @@ func (l *strimziListener) unsupportedHost() *document.Node {
 	return nil
 }
 
-func (l *strimziListener) hostRefused() any { return l.unsupportedHost() != nil }
-
 func (l *strimziListener) hostPlace() facts.Place {
 	if host := l.unsupportedHost(); host != nil {
 		return facts.At(host)
@@ -151,10 +147,6 @@ func (l *strimziListener) authenticationPlace() facts.Place {
 	return facts.Nearest(l.node, "authentication")
 }
 
-func (l *strimziListener) clusterAuthorizes() any {
-	return l.Root.At("spec", "kafka", "authorization") != nil
-}
-
 func (l *strimziListener) anonymousSuperUser() any {
 	if l.internal.Authenticated == mesh.No {
 		return true
@@ -166,8 +158,6 @@ func (l *strimziListener) anonymousSuperUser() any {
 	}
 	return false
 }
-
-func (l *strimziListener) offered() any { return l.outside() }
 
 func (l *strimziListener) outside() bool {
 	return facts.IsOneOf(l.node.Get("type").Text(), "nodeport", "loadbalancer", "ingress", "route", "tlsroute") && l.isOpen()
@@ -187,31 +177,20 @@ func (l *strimziListener) openListenerWay() any {
 	return "the listener's type " + l.node.Get("type").Text()
 }
 
-func (l *strimziListener) openListenerRefuses() any { return false }
-
 func (l *strimziListener) typePlace() facts.Place { return facts.Nearest(l.node, "type") }
 
 func (u *strimziSuperUser) Named() facts.Subject { return facts.StrimziSuperUser }
 func (u *strimziSuperUser) Called() string       { return "a super user of " + u.Name.String() }
 func (u *strimziSuperUser) Within() facts.Home   { return u.Home }
 
-func (u *strimziSuperUser) subject() any      { return string(facts.StrimziSuperUser) }
 func (u *strimziSuperUser) root() facts.Place { return facts.At(u.node) }
-func (u *strimziSuperUser) written() any      { return u.node.Text() }
-func (u *strimziSuperUser) hasType() any      { return strings.HasPrefix(u.node.Text(), "User:") }
 func (u *strimziSuperUser) anonymous() any    { return u.node.Text() == "ANONYMOUS" }
-
-func (u *strimziSuperUser) removable() any { return u.anonymous() == true && u.anonymousRemovable() }
 
 func (u *strimziSuperUser) remedy() any {
 	if u.anonymous() == false {
 		return ""
 	}
 	return u.anonymousRemedy()
-}
-
-func (u *strimziSuperUser) authorizer() any {
-	return u.Root.At("spec", "kafka", "authorization", "type").Text()
 }
 
 // Occurrences implements about.Lister.

@@ -16,22 +16,22 @@ import (
 var userTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziUser), string(facts.StrimziTopic), string(facts.KoperatorUser), string(facts.KoperatorTopic), string(facts.SupertubesACL)},
 		"the kind of resource",
-		(*user).subject, (*user).root),
+		func(u *user) any { return string(u.kind) }, (*user).root),
 	facts.Text("cluster", nil,
 		"the name of its cluster's resource; empty if it names none",
-		(*user).clusterName, (*user).clusterPlace),
+		func(u *user) any { return u.cluster.name }, (*user).clusterPlace),
 	facts.Boolean("cluster_out_of_reach",
 		"whether the input only has that cluster in another namespace, where the operator does not match it to this resource",
-		(*user).clusterOutOfReach, (*user).namespacePlace),
+		func(u *user) any { return u.cluster.foundIn != "" }, (*user).namespacePlace),
 	facts.Text("cluster_namespace", nil,
 		"that namespace; empty otherwise",
-		(*user).clusterNamespace, (*user).namespacePlace),
+		func(u *user) any { return u.cluster.foundIn }, (*user).namespacePlace),
 	facts.Boolean("has_acls",
 		"whether it has ACLs",
-		(*user).hasACLs, (*user).authorizationPlace),
+		func(u *user) any { return len(u.acls) > 0 }, (*user).authorizationPlace),
 	facts.Text("cluster_authorizes", facts.Answers,
 		"whether that cluster has an authorizer",
-		(*user).clusterAuthorizes, (*user).authorizationPlace),
+		func(u *user) any { return string(u.cluster.authorizes) }, (*user).authorizationPlace),
 	facts.Text("super_user_without_cn", nil,
 		"the name of a Strimzi user with TLS authentication if its cluster's superUsers list that name, but not CN=NAME; empty otherwise",
 		(*user).superUserWithoutCN, (*user).authenticationPlace),
@@ -46,10 +46,10 @@ var userTable = []facts.Row{
 		(*user).writesWithoutIdempotence, (*user).writePlace),
 	facts.Text("broker_version", nil,
 		"the Kafka version in the cluster's resource; empty if unknown",
-		(*user).brokerVersion, (*user).root),
+		func(u *user) any { return u.cluster.version }, (*user).root),
 	facts.Number("broker_version_number",
 		"that version as a comparable number: 20700 for 2.7.0; 0 if unknown",
-		(*user).brokerVersionNumber, (*user).root),
+		func(u *user) any { return catalogue.VersionNumber(u.cluster.version) }, (*user).root),
 	facts.Boolean("idempotence_needs_right",
 		"whether that version denies idempotent producers without IdempotentWrite on the cluster",
 		(*user).idempotenceNeedsRight, (*user).root),
@@ -105,16 +105,10 @@ func (u *user) Named() facts.Subject { return u.kind }
 func (u *user) Called() string       { return u.Name.String() }
 func (u *user) Within() facts.Home   { return u.Home }
 
-func (u *user) subject() any                    { return string(u.kind) }
 func (u *user) root() facts.Place               { return facts.At(u.Root) }
-func (u *user) clusterName() any                { return u.cluster.name }
 func (u *user) clusterPlace() facts.Place       { return u.cluster.at }
-func (u *user) clusterOutOfReach() any          { return u.cluster.foundIn != "" }
-func (u *user) clusterNamespace() any           { return u.cluster.foundIn }
 func (u *user) namespacePlace() facts.Place     { return u.cluster.in }
-func (u *user) hasACLs() any                    { return len(u.acls) > 0 }
 func (u *user) authorizationPlace() facts.Place { return u.grants }
-func (u *user) clusterAuthorizes() any          { return string(u.cluster.authorizes) }
 
 func (u *user) authenticationPlace() facts.Place {
 	return facts.Nearest(u.Root, "spec", "authentication", "type")
@@ -208,9 +202,6 @@ func (u *user) writesWithoutIdempotence() any {
 
 func (u *user) writePlace() facts.Place { return u.allowing("topic", "Write", "All") }
 
-func (u *user) brokerVersion() any { return u.cluster.version }
 func (u *user) idempotenceNeedsRight() any {
 	return catalogue.KafkaWantsIdempotentWrite.Of(catalogue.VersionNumber(u.cluster.version))
 }
-
-func (u *user) brokerVersionNumber() any { return catalogue.VersionNumber(u.cluster.version) }

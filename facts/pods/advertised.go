@@ -23,19 +23,19 @@ import (
 var advertisedFacts = []facts.Row{
 	facts.Text("advertised", []string{"", "pod-ip", "host-ip", "ip"},
 		"the kind of advertised address, if it is unknown to the mesh; a listener whose port requires mTLS takes precedence",
-		(*process).advertised, (*process).advertisedPlace),
+		func(p *process) any { return p.advertises().kind }, (*process).advertisedPlace),
 	facts.Text("advertised_mtls", []string{"", "strict", "permissive", "disable", "unknown"},
 		"the PeerAuthentication mode on the port of that address",
-		(*process).advertisedMTLS, (*process).advertisedPlace),
+		func(p *process) any { return p.advertises().mtls }, (*process).advertisedPlace),
 	facts.Text("advertised_name", nil,
 		"the listener or property that advertises that address",
-		(*process).advertisedName, (*process).advertisedPlace),
+		func(p *process) any { return p.advertises().name }, (*process).advertisedPlace),
 	facts.Text("shared_name", nil,
 		"the Service hostname that all replicas of a broker, Connect worker or Schema Registry advertise; empty if each has its own address",
 		(*process).sharedName, (*process).sharedNamePlace),
 	facts.Boolean("shares_name",
 		"whether shared_name is set",
-		(*process).sharesName, (*process).sharedNamePlace),
+		func(p *process) any { return p.sharedName() != "" }, (*process).sharedNamePlace),
 	facts.Text("tells_localhost", nil,
 		"the listener behind a Service that advertises localhost; empty if clients have another usable listener",
 		(*process).advertisesLocalhost, (*process).advertisesLocalhostPlace),
@@ -118,8 +118,6 @@ func (p *process) advertisedSetting() workload.Setting {
 	setting, _ := p.Property(property)
 	return setting
 }
-
-func (p *process) sharesName() any { return p.sharedName() != "" }
 
 func (p *process) sharedNamePlace() facts.Place {
 	if setting := p.advertisedSetting(); setting.Node != nil {
@@ -255,10 +253,6 @@ func (p *pod) isServed(port int) bool {
 		return slices.ContainsFunc(service.Root.At("spec", "ports").Items(), func(offered *document.Node) bool { return p.target(offered) == port })
 	})
 }
-
-func (p *process) advertised() any     { return p.advertises().kind }
-func (p *process) advertisedMTLS() any { return p.advertises().mtls }
-func (p *process) advertisedName() any { return p.advertises().name }
 
 func (p *process) advertisedPlace() facts.Place {
 	if found := p.advertises(); found.setting.Node != nil {

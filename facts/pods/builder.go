@@ -77,8 +77,6 @@ func (p *process) principalBuilderReadsCertificate() any {
 	return knownBuilders[class].certificate
 }
 
-func (p *process) principalBuilderFound() any { return p.classFound(p.foundBuilder().class) }
-
 // classFound returns "yes", "no" or "unknown" for whether class is on the classpath, and "" if
 // class is empty. It returns "no" only for a published image that the pod adds nothing to, because
 // a custom image can contain any class.
@@ -143,15 +141,13 @@ func published(image string) bool {
 var headerFacts = []facts.Row{
 	facts.Number("headerless_port",
 		"the first port on which a broker or controller expects the identity header although the pod lacks the label that enables it; 0 if there is none",
-		(*process).headerlessPort, (*process).headerlessPlace),
+		func(p *process) any { return first(p.headerlessPorts()) }, (*process).headerlessPlace),
 }
 
 // builderClass returns a principal builder as the facts name it: empty for Kafka's own.
 func (p *process) builderClass(property string) string {
 	return factText(broker.CustomBuilder(p.brokerConfig().Value(property)))
 }
-
-func (p *process) headerlessPort() any { return first(p.headerlessPorts()) }
 
 func (p *process) headerlessPorts() (ports []int) {
 	if !p.Role.ServesKafka() || p.awaitsPlugin() {

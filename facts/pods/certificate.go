@@ -18,19 +18,19 @@ import (
 var certificateTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Certificate)},
 		"the subject name (constant)",
-		(*certificate).subject, (*certificate).root),
+		func(*certificate) any { return string(facts.Certificate) }, (*certificate).root),
 	facts.Text("container", nil,
 		"the name of the container that mounts its Secret",
 		(*certificate).containerName, (*certificate).mountPlace),
 	facts.Text("certificate", nil,
 		"the name of the Certificate",
-		(*certificate).certificateName, (*certificate).root),
+		func(c *certificate) any { return c.object.Name.Name }, (*certificate).root),
 	facts.Text("renewal_arrives", []string{"yes", "no", "unknown"},
 		"whether the process picks up a renewed certificate, by reloading it or because something restarts the pod",
 		(*certificate).renewalArrives, (*certificate).mountPlace),
 	facts.Text("lacking_name", nil,
 		"a hostname that a TLS listener advertises and the Certificate does not cover; empty if there is none",
-		(*certificate).lackingName, (*certificate).namesPlace),
+		func(c *certificate) any { return first(c.lackingNames()) }, (*certificate).namesPlace),
 	facts.Boolean("lacks_client_usage",
 		"whether it only allows server auth although nodes also use it as a client certificate",
 		(*certificate).lacksClientUsage, (*certificate).usagesPlace),
@@ -90,10 +90,8 @@ func (p *pod) secretVolumes() map[string][]string {
 func (c *certificate) Named() facts.Subject { return facts.Certificate }
 func (c *certificate) Called() string       { return c.object.Name.String() }
 
-func (c *certificate) subject() any            { return string(facts.Certificate) }
 func (c *certificate) root() facts.Place       { return facts.Place{Node: c.object.Root, In: &c.object} }
 func (c *certificate) mountPlace() facts.Place { return facts.At(c.mount) }
-func (c *certificate) certificateName() any    { return c.object.Name.Name }
 
 // reloaderAnnotations is the annotation prefix of Stakater Reloader, which restarts pods when a
 // Secret changes.
@@ -145,8 +143,6 @@ func (c *certificate) advertisedHosts() (hosts []string) {
 	}
 	return hosts
 }
-
-func (c *certificate) lackingName() any { return first(c.lackingNames()) }
 
 func (c *certificate) lackingNames() (hosts []string) {
 	if !c.Role.ServesKafka() {

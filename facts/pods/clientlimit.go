@@ -17,22 +17,22 @@ import (
 var clientLimitTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.ClientLimit)},
 		"the subject name (constant)",
-		(*clientLimit).subject, (*clientLimit).place),
+		func(*clientLimit) any { return string(facts.ClientLimit) }, (*clientLimit).place),
 	facts.Text("container", nil,
 		"the name of the container whose broker reads the file",
 		(*clientLimit).containerName, (*clientLimit).place),
 	facts.Boolean("mistaken",
 		"whether the broker cannot parse the line as a limit",
-		(*clientLimit).mistaken, (*clientLimit).place),
+		func(l *clientLimit) any { return l.Mistake != "" }, (*clientLimit).place),
 	facts.Text("mistake", nil,
 		"the parse error and how to fix it; empty for a valid line",
-		(*clientLimit).mistake, (*clientLimit).place),
+		func(l *clientLimit) any { return l.Mistake }, (*clientLimit).place),
 	facts.Text("client", nil,
 		"the limited namespace (payments) or service account (payments/checkout); empty for an invalid line",
 		(*clientLimit).client, (*clientLimit).place),
 	facts.Text("client_exists", facts.Answers,
 		"whether that namespace or service account exists; unknown unless the input includes it or has a complete listing, as written by sluice context export",
-		(*clientLimit).clientExists, (*clientLimit).place),
+		func(l *clientLimit) any { return string(l.exists) }, (*clientLimit).place),
 	facts.Number("minimum_consumer_rate",
 		"the lowest consumer_byte_rate at which a batch of message.max.bytes fits in the broker's quota window; Kafka's defaults stand in for settings that are not visible",
 		func(l *clientLimit) any { return l.minimumConsumerRate() }, (*clientLimit).place),
@@ -88,13 +88,9 @@ func clientExists(ctx context.Context, line identity.Limit, state surroundings.S
 
 func (l *clientLimit) Named() facts.Subject { return facts.ClientLimit }
 
-func (l *clientLimit) subject() any { return string(facts.ClientLimit) }
 func (l *clientLimit) place() facts.Place {
 	return facts.PlaceOf(script.Place{Node: l.limits.mounted.Mount, Text: l.limits.text, Offset: l.Offset})
 }
-func (l *clientLimit) mistaken() any     { return l.Mistake != "" }
-func (l *clientLimit) mistake() any      { return l.Mistake }
-func (l *clientLimit) clientExists() any { return string(l.exists) }
 
 func (l *clientLimit) client() any {
 	if l.Account == "" {

@@ -74,10 +74,6 @@ type exposedListener struct {
 	at            facts.Place
 }
 
-func (p *process) listenerOffered() any           { return p.exposedListener().listener != "" }
-func (p *process) openListener() any              { return p.exposedListener().listener }
-func (p *process) openListenerWay() any           { return p.exposedListener().way }
-func (p *process) openListenerRefuses() any       { return p.exposedListener().refuses }
 func (p *process) openListenerPlace() facts.Place { return p.exposedListener().at }
 
 // exposedListener returns the first such listener. Its listener field is empty if there is none.

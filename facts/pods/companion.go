@@ -56,8 +56,6 @@ func (s *service) missingRule() *facts.Companion {
 	return s.companion(verdict.CompanionDestinationRule, s.Name.Name)
 }
 
-func (s *service) lacksRule() any { return s.missingRule() != nil }
-
 func (s *service) lacksRulePlace() facts.Place {
 	return missingPlace(s.missingRule(), s.Home.Root, "spec", "clusterIP")
 }

@@ -14,16 +14,16 @@ import (
 var containerFacts = []facts.Row{
 	facts.Boolean("privileged",
 		"whether the container is privileged",
-		(*process).privileged, (*process).privilegedPlace),
+		func(p *process) any { return p.security("privileged").IsTrue() }, (*process).privilegedPlace),
 	facts.Boolean("runs_as_root",
 		"whether the container or pod sets runAsUser: 0; the image's own user is not considered",
 		(*process).runsAsRoot, (*process).userPlace),
 	facts.Text("capability", nil,
 		"the first added capability that the Baseline Pod Security Standard does not allow; empty if there is none",
-		(*process).capability, (*process).capabilityPlace),
+		func(p *process) any { return p.addedCapability().Text() }, (*process).capabilityPlace),
 	facts.Boolean("privilege_escalation",
 		"whether the container sets allowPrivilegeEscalation: true",
-		(*process).privilegeEscalation, (*process).privilegeEscalationPlace),
+		func(p *process) any { return p.security("allowPrivilegeEscalation").IsTrue() }, (*process).privilegeEscalationPlace),
 	facts.Text("host_namespace", []string{"", "hostPID", "hostIPC"},
 		"the host namespace that the pod shares",
 		(*process).hostNamespace, (*process).hostNamespacePlace),
@@ -47,7 +47,7 @@ var containerFacts = []facts.Row{
 		(*process).mayUseAPIServer, (*process).container),
 	facts.Text("pod_security", nil,
 		"the Pod Security Standards level that the namespace enforces; empty if none is known",
-		(*process).podSecurity, (*process).container),
+		func(p *process) any { return p.namespace.Labels[podSecurityLabel] }, (*process).container),
 	facts.Text("pod_security_breach", nil,
 		"how the pod violates the restricted level; empty if it complies or the namespace is not known to enforce that level",
 		(*process).podSecurityBreach, (*process).podSecurityPlace),
@@ -57,7 +57,6 @@ func (p *process) security(keys ...string) *document.Node {
 	return p.Container.Get("securityContext").At(keys...)
 }
 
-func (p *process) privileged() any { return p.security("privileged").IsTrue() }
 func (p *process) privilegedPlace() facts.Place {
 	return facts.Nearest(p.Container, "securityContext", "privileged")
 }
@@ -97,12 +96,7 @@ func (p *process) addedCapabilities() (all []*document.Node) {
 	return all
 }
 
-func (p *process) capability() any              { return p.addedCapability().Text() }
 func (p *process) capabilityPlace() facts.Place { return p.orContainer(p.addedCapability()) }
-
-func (p *process) privilegeEscalation() any {
-	return p.security("allowPrivilegeEscalation").IsTrue()
-}
 
 func (p *process) privilegeEscalationPlace() facts.Place {
 	return facts.Nearest(p.Container, "securityContext", "allowPrivilegeEscalation")
@@ -204,8 +198,6 @@ func (p *process) mayUseAPIServer() any {
 
 // podSecurityLabel is the namespace label that sets the enforced level.
 const podSecurityLabel = "pod-security.kubernetes.io/enforce"
-
-func (p *process) podSecurity() any { return p.namespace.Labels[podSecurityLabel] }
 
 func (p *process) podSecurityBreach() any {
 	breach, _ := p.restrictedViolation()

@@ -15,16 +15,16 @@ import (
 var credentialTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Credential)},
 		"the subject name (constant)",
-		(*credential).subject, (*credential).root),
+		func(*credential) any { return string(facts.Credential) }, (*credential).root),
 	facts.Text("container", nil,
 		"the name of the container that receives it",
 		(*credential).containerName, (*credential).root),
 	facts.Text("form", []string{"password", "jaas", "key"},
 		"the kind of secret: a bare password, a JAAS config that contains one, or a private key",
-		(*credential).form, (*credential).root),
+		func(c *credential) any { return c.kind }, (*credential).root),
 	facts.Text("name", nil,
 		"the variable, property or option that holds it; empty for a line in a script",
-		(*credential).name, (*credential).root),
+		func(c *credential) any { return c.label }, (*credential).root),
 }
 
 // credential is a password or other secret that is visible to anyone who can read the object.
@@ -44,11 +44,8 @@ func (c *credential) ContainerName() string { return c.container.Get("name").Tex
 func (c *credential) Named() facts.Subject { return facts.Credential }
 func (c *credential) Called() string       { return "container " + c.container.Get("name").Text() }
 
-func (c *credential) subject() any       { return string(facts.Credential) }
 func (c *credential) root() facts.Place  { return facts.PlaceOf(c.at) }
 func (c *credential) containerName() any { return c.container.Get("name").Text() }
-func (c *credential) form() any          { return c.kind }
-func (c *credential) name() any          { return c.label }
 
 // maxCredentials is the maximum number of credentials reported per pod.
 const maxCredentials = 64

@@ -16,7 +16,7 @@ import (
 var durabilityFacts = []facts.Row{
 	facts.Number("voters",
 		"the number of voters in the process's quorum; 0 if unknown",
-		(*process).countVoters, (*process).votersPlace),
+		func(p *process) any { return p.voters() }, (*process).votersPlace),
 	facts.Boolean("even_voters",
 		"whether that number is even",
 		(*process).evenVoters, (*process).votersPlace),
@@ -61,8 +61,6 @@ func (p *process) listedVoters() []*document.Node {
 	}
 	return p.described.Written(nil).Get("controllerQuorumVoters").Items()
 }
-
-func (p *process) countVoters() any { return p.voters() }
 
 func (p *process) evenVoters() any {
 	voters := p.voters()

@@ -22,19 +22,19 @@ import (
 var fleetFacts = []facts.Row{
 	facts.Boolean("controllers_disagree",
 		"whether a broker and its controllers in another StatefulSet have different authorization settings",
-		(*process).controllersDisagree, (*process).disagreementPlace),
+		func(p *process) any { return p.disagrees().property != "" }, (*process).disagreementPlace),
 	facts.Text("disagreement", nil,
 		"the first property that differs; empty if none does",
-		(*process).disagreementProperty, (*process).disagreementPlace),
+		func(p *process) any { return p.disagrees().property }, (*process).disagreementPlace),
 	facts.Text("controllers", nil,
 		"the name of the controllers' StatefulSet; empty if no property differs",
-		(*process).controllersName, (*process).disagreementPlace),
+		func(p *process) any { return p.disagrees().controllers }, (*process).disagreementPlace),
 	facts.Boolean("shares_super_user",
 		"whether a process other than a server runs as the brokers' service account, and that account is a super user",
 		(*process).sharesSuperUser, (*process).accountPlace),
 	facts.Text("service_account", nil,
 		"the pod's service account",
-		(*process).serviceAccount, (*process).accountPlace),
+		func(p *process) any { return topology.ServiceAccount(p.Pod) }, (*process).accountPlace),
 	facts.Text("unknowable_account", nil,
 		"the first service account that an ACL for this broker names although no listener authenticates service accounts; empty if there is none",
 		(*process).unknowableAccount, (*process).unknowableAccountPlace),
@@ -197,9 +197,6 @@ func (p *process) differsFrom(controller *process) (properties []string) {
 	return properties
 }
 
-func (p *process) controllersDisagree() any       { return p.disagrees().property != "" }
-func (p *process) disagreementProperty() any      { return p.disagrees().property }
-func (p *process) controllersName() any           { return p.disagrees().controllers }
 func (p *process) disagreementPlace() facts.Place { return p.settingPlace(p.disagrees().property) }
 
 func (p *process) accountPlace() facts.Place {
@@ -208,8 +205,6 @@ func (p *process) accountPlace() facts.Place {
 	}
 	return facts.Nearest(p.Pod, "spec", "serviceAccountName")
 }
-
-func (p *process) serviceAccount() any { return topology.ServiceAccount(p.Pod) }
 
 // sharesSuperUser ignores the default service account, which identity/default-account-super-user
 // covers, and Cruise Control, which administers the brokers.

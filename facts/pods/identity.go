@@ -17,7 +17,7 @@ import (
 var identityFacts = []facts.Row{
 	facts.Text("authorizer", nil,
 		"authorizer.class.name, or the Kafka class that Sluice's plugin delegates to; \"unknown\" if Sluice cannot read it, empty if unset",
-		(*process).authorizer, (*process).authorizerPlace),
+		func(p *process) any { return p.authorizerText() }, (*process).authorizerPlace),
 	facts.Text("allow_everyone", facts.Answers,
 		"allow.everyone.if.no.acl.found",
 		(*process).allowEveryone, (*process).allowEveryonePlace),
@@ -26,7 +26,7 @@ var identityFacts = []facts.Row{
 		(*process).superUsersSeen, (*process).superUsersPlace),
 	facts.Boolean("super_users_anonymous",
 		"whether super.users includes User:ANONYMOUS",
-		(*process).superUsersAnonymous, (*process).superUsersPlace),
+		func(p *process) any { return p.brokerConfig().IsSuperUser(broker.Anonymous) == mesh.Yes }, (*process).superUsersPlace),
 	facts.Boolean("anonymous_removable",
 		"always false: only a Strimzi resource shows that no client or node needs that entry",
 		func(*process) any { return false }, (*process).superUsersPlace),
@@ -35,22 +35,22 @@ var identityFacts = []facts.Row{
 		func(*process) any { return "" }, (*process).superUsersPlace),
 	facts.Text("super_user_malformed", nil,
 		"a super.users entry that is not of the form Type:name; empty if there is none",
-		(*process).superUserMalformed, (*process).superUsersPlace),
+		func(p *process) any { return p.superUserWith(lacksType) }, (*process).superUsersPlace),
 	facts.Text("super_users_joined", nil,
 		"a super.users entry that contains several comma-separated users; empty if there is none",
-		(*process).superUsersJoined, (*process).superUsersPlace),
+		func(p *process) any { return p.superUserWith(isJoinedByComma) }, (*process).superUsersPlace),
 	facts.Text("super_user_default_account", nil,
 		"a super user that is a namespace's default service account; empty if there is none",
-		(*process).superUserDefaultAccount, (*process).superUsersPlace),
+		func(p *process) any { return p.superUserWith(p.isDefaultAccount) }, (*process).superUsersPlace),
 	facts.Text("super_user_gateway", nil,
 		"a super user that is a gateway's SPIFFE ID, recognized by service account or namespace name; empty if there is none",
-		(*process).superUserGateway, (*process).superUsersPlace),
+		func(p *process) any { return p.superUserWith(mesh.IsGateway) }, (*process).superUsersPlace),
 	facts.Text("waypoint", nil,
 		"the waypoint, as NAMESPACE/NAME, whose service account is a super user; empty if there is none",
-		(*process).superUserWaypoint, (*process).superUsersPlace),
+		func(p *process) any { return p.waypointOf(p.superUserWith(p.isWaypoint)) }, (*process).superUsersPlace),
 	facts.Text("super_user_spiffe", nil,
 		"the first super user that is a SPIFFE ID; empty if there is none",
-		(*process).superUserSpiffe, (*process).superUsersPlace),
+		func(p *process) any { return p.superUserWith(isSPIFFE) }, (*process).superUsersPlace),
 	facts.Text("coordination", []string{"", "kraft", "zookeeper", "unknown"},
 		"the metadata mode of a broker or controller; empty for other processes",
 		(*process).coordination, (*process).coordinationPlace),
@@ -59,7 +59,7 @@ var identityFacts = []facts.Row{
 		(*process).kafkaVersion, (*process).imagePlace),
 	facts.Number("kafka_version_number",
 		"the Kafka version as a comparable number: 30901 for 3.9.1, 30900 for 3.9; 0 if unknown",
-		(*process).kafkaVersionNumber, (*process).imagePlace),
+		func(p *process) any { return p.kafkaNumber() }, (*process).imagePlace),
 	facts.Text("principal_serde_needed", []string{"", "start", "forward"},
 		"when this Kafka version requires the principal builder to implement KafkaPrincipalSerde: at startup, or when forwarding a request; empty if it does not or the version is unknown",
 		(*process).principalSerdeNeeded, (*process).imagePlace),
@@ -67,8 +67,6 @@ var identityFacts = []facts.Row{
 		"whether SimpleAclAuthorizer is known to be removed in this Kafka version",
 		(*process).simpleACLAuthorizerGone, (*process).imagePlace),
 }
-
-func (p *process) authorizer() any { return p.authorizerText() }
 
 func (p *process) authorizerText() string { return factText(p.brokerConfig().Authorizer()) }
 
@@ -106,22 +104,12 @@ func (p *process) superUsersWith(fits func(user string) bool) []string {
 	return slices.DeleteFunc(p.brokerConfig().SuperUsers(), func(user string) bool { return !fits(user) })
 }
 
-func (p *process) superUsersAnonymous() any {
-	return p.brokerConfig().IsSuperUser(broker.Anonymous) == mesh.Yes
-}
-
-func (p *process) superUserMalformed() any { return p.superUserWith(lacksType) }
-
 func lacksType(user string) bool { return !strings.Contains(user, ":") }
-
-func (p *process) superUsersJoined() any { return p.superUserWith(isJoinedByComma) }
 
 func isJoinedByComma(user string) bool {
 	_, rest, joined := strings.Cut(user, ",")
 	return joined && strings.Contains(strings.ReplaceAll(rest, ", ", ","), "User:")
 }
-
-func (p *process) superUserDefaultAccount() any { return p.superUserWith(p.isDefaultAccount) }
 
 func (p *process) isDefaultAccount(user string) bool {
 	joined := "User:" + p.Object.Namespace + "-default"
@@ -130,13 +118,7 @@ func (p *process) isDefaultAccount(user string) bool {
 		p.Object.Namespace != "" && (user == joined || user == strings.Replace(joined, ":", ":CN=", 1))
 }
 
-func (p *process) superUserGateway() any { return p.superUserWith(mesh.IsGateway) }
-
-func (p *process) superUserWaypoint() any { return p.waypointOf(p.superUserWith(p.isWaypoint)) }
-
 func (p *process) isWaypoint(user string) bool { return p.waypointOf(user) != "" }
-
-func (p *process) superUserSpiffe() any { return p.superUserWith(isSPIFFE) }
 
 func isSPIFFE(user string) bool { return strings.HasPrefix(user, "User:spiffe://") }
 
@@ -176,8 +158,6 @@ func (p *process) kafkaVersion() any {
 	}
 	return p.Version
 }
-
-func (p *process) kafkaVersionNumber() any { return p.kafkaNumber() }
 
 func (p *process) kafkaNumber() int {
 	if !p.Role.ServesKafka() {

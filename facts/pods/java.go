@@ -20,7 +20,7 @@ var javaFacts = []facts.Row{
 		(*process).jmx, (*process).jmxPlace),
 	facts.Boolean("debugger_open",
 		"whether a debug port is open to the network",
-		(*process).debuggerOpen, (*process).debuggerPlace),
+		func(p *process) any { return p.debugger() != "" }, (*process).debuggerPlace),
 	facts.Text("debugger", nil,
 		"the address of that debug port; empty if there is none or it is bound to localhost",
 		(*process).debugger, (*process).debuggerPlace),
@@ -166,8 +166,6 @@ func (p *process) debugger() any {
 	address, _ := p.debugAddress()
 	return address
 }
-
-func (p *process) debuggerOpen() any { return p.debugger() != "" }
 
 func (p *process) debuggerPlace() facts.Place {
 	_, at := p.debugAddress()

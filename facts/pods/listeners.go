@@ -26,7 +26,7 @@ var listenerFacts = []facts.Row{
 		(*process).principalBuilder, (*process).principalBuilderPlace),
 	facts.Text("principal_builder_found", []string{"", "yes", "no", "unknown"},
 		"whether that class is in the image or in a jar that the pod adds; empty for the built-in builder",
-		(*process).principalBuilderFound, (*process).principalBuilderPlace),
+		func(p *process) any { return p.classFound(p.foundBuilder().class) }, (*process).principalBuilderPlace),
 	facts.Text("principal_builder_serde", []string{"", "yes", "no", "unknown"},
 		"whether that class implements KafkaPrincipalSerde, which KRaft requires; empty for the built-in builder",
 		(*process).principalBuilderSerde, (*process).principalBuilderPlace),
@@ -38,19 +38,19 @@ var listenerFacts = []facts.Row{
 		(*process).mappingRules, (*process).mappingRulesPlace),
 	facts.Boolean("key_store_from_mesh",
 		"whether a listener's keystore is in a directory where the Istio agent writes its certificates",
-		(*process).keyStoreFromMesh, (*process).keyStorePlace),
+		func(p *process) any { return p.keyStoreFromMeshProperty() != "" }, (*process).keyStorePlace),
 	facts.Boolean("listener_offered",
 		"whether a hostPort or Service exposes a listener outside the cluster that has no authentication other than mesh identity",
-		(*process).listenerOffered, (*process).openListenerPlace),
+		func(p *process) any { return p.exposedListener().listener != "" }, (*process).openListenerPlace),
 	facts.Text("open_listener", nil,
 		"the name of that listener; empty if none is known",
-		(*process).openListener, (*process).openListenerPlace),
+		func(p *process) any { return p.exposedListener().listener }, (*process).openListenerPlace),
 	facts.Text("open_listener_way", nil,
 		"how it is exposed, such as \"Service kafka-external of type NodePort\"",
-		(*process).openListenerWay, (*process).openListenerPlace),
+		func(p *process) any { return p.exposedListener().way }, (*process).openListenerPlace),
 	facts.Boolean("open_listener_refuses",
 		"whether external clients are rejected there, because the port requires mesh mTLS or the listener uses mesh identity",
-		(*process).openListenerRefuses, (*process).openListenerPlace),
+		func(p *process) any { return p.exposedListener().refuses }, (*process).openListenerPlace),
 }
 
 const keyStoreProperty = "ssl.keystore.location"
@@ -116,5 +116,4 @@ func (p *process) keyStoreFromMeshProperty() string {
 	return ""
 }
 
-func (p *process) keyStoreFromMesh() any      { return p.keyStoreFromMeshProperty() != "" }
 func (p *process) keyStorePlace() facts.Place { return p.settingPlace(p.keyStoreFromMeshProperty()) }

@@ -19,10 +19,10 @@ import (
 var memberFacts = []facts.Row{
 	facts.Text("unreachable_member", nil,
 		"the first quorum member, as host:port, that is known to be unreachable at that address; empty if there is none",
-		(*process).unreachableMember, (*process).unreachablePlace),
+		func(p *process) any { return p.findUnreachable().name }, (*process).unreachablePlace),
 	facts.Text("unreachable_why", []string{"", "loopback", "wildcard", "address", "subdomain", "service-port", "listener"},
 		"the cause: loopback for localhost, wildcard for a wildcard voter, address for an IP that no Service has, subdomain for a pod name under the wrong Service, service-port if the Service omits the port, listener if no controller listens on it",
-		(*process).unreachableWhy, (*process).unreachablePlace),
+		func(p *process) any { return p.findUnreachable().why }, (*process).unreachablePlace),
 }
 
 // unreachable is a quorum member that cannot be reached, and the cause.
@@ -31,8 +31,6 @@ type unreachable struct {
 	at        facts.Place
 }
 
-func (p *process) unreachableMember() any        { return p.findUnreachable().name }
-func (p *process) unreachableWhy() any           { return p.findUnreachable().why }
 func (p *process) unreachablePlace() facts.Place { return p.findUnreachable().at }
 
 // findUnreachable returns the first of unreachableMembers.

@@ -28,7 +28,7 @@ var meshFacts = []facts.Row{
 		(*process).proxyConfigError, (*process).annotationPlace),
 	facts.Boolean("proxy_outlives_app",
 		"whether the sidecar runs until the process has shut down, because of a native sidecar, EXIT_ON_ZERO_ACTIVE_CONNECTIONS, a drain duration close to the grace period, or a preStop hook on istio-proxy",
-		(*process).proxyOutlivesApp, (*process).proxyOutlivesAppPlace),
+		func(p *process) any { return p.Sidecar.OutlivesApp(&p.config) }, (*process).proxyOutlivesAppPlace),
 	facts.Boolean("proxy_waits_for_idle_tunnel",
 		"whether a classic sidecar waits for its last connection, accepts HBONE, and has no EnvoyFilter that closes idle tunnels; false if any of these is unknown",
 		(*process).waitsForIdleTunnel, (*process).idleTunnelPlace),
@@ -37,19 +37,19 @@ var meshFacts = []facts.Row{
 		(*process).proxyDrainSeconds, (*process).annotationPlace),
 	facts.Boolean("service_links",
 		"whether service links are enabled, which is the default",
-		(*process).serviceLinks, (*process).serviceLinksPlace),
+		func(p *process) any { return !p.Pod.At("spec", "enableServiceLinks").IsFalse() }, (*process).serviceLinksPlace),
 	facts.Boolean("service_links_patched",
 		"whether service links are only disabled by a change that Sluice makes, and not in the manifest",
 		(*process).serviceLinksPatched, (*process).container),
 	facts.Text("service_links_harm", []string{"ignored", "become-settings", "stop-start"},
 		"the effect of service link variables such as KAFKA_PORT on the image",
-		(*process).serviceLinksHarm, (*process).container),
+		func(p *process) any { return string(p.LinksHarm()) }, (*process).container),
 	facts.Text("link_variable", nil,
 		"the variable that has this effect, such as KAFKA_PORT; empty if there is none",
-		(*process).linkVariable, (*process).container),
+		func(p *process) any { return p.Distribution.LinkVariable }, (*process).container),
 	facts.Text("link_service", nil,
 		"the name of the Service that produces that variable, such as kafka",
-		(*process).linkService, (*process).container),
+		func(p *process) any { return p.Distribution.LinkService() }, (*process).container),
 	facts.Text("link_service_seen", []string{"", "yes", "no", "unknown"},
 		"whether that Service exists in the namespace: no if it is headless and produces no variables, unknown if it was not found",
 		(*process).linkServiceSeen, (*process).container),
@@ -61,7 +61,6 @@ var meshFacts = []facts.Row{
 // defaultDrain is Istio's default terminationDrainDuration (pkg/config/mesh).
 const defaultDrain = 5 * time.Second
 
-func (p *process) subject() any           { return string(p.Role) }
 func (p *process) containerName() any     { return p.Name() }
 func (p *process) container() facts.Place { return facts.At(p.Container) }
 
@@ -124,8 +123,6 @@ var annotationKeys = []string{"metadata", "annotations", mesh.ProxyConfigAnnotat
 
 func (p *process) annotationPlace() facts.Place { return facts.Nearest(p.Pod, annotationKeys...) }
 
-func (p *process) proxyOutlivesApp() any { return p.Sidecar.OutlivesApp(&p.config) }
-
 func (p *process) proxyOutlivesAppPlace() facts.Place {
 	if entry := document.EnvEntry(p.Sidecar.Container, mesh.ExitOnZeroVariable); entry != nil {
 		return facts.At(entry)
@@ -152,10 +149,6 @@ func (p *process) proxyDrainSeconds() any {
 	return int(drain / time.Second)
 }
 
-func (p *process) serviceLinks() any {
-	return !p.Pod.At("spec", "enableServiceLinks").IsFalse()
-}
-
 func (p *process) serviceLinksPatched() any {
 	links := p.Pod.At("spec", "enableServiceLinks")
 	return links.IsFalse() && p.Container.Source.Written && (!links.Source.Written || links.Source.Replaced)
@@ -164,10 +157,6 @@ func (p *process) serviceLinksPatched() any {
 func (p *process) serviceLinksPlace() facts.Place {
 	return facts.Nearest(p.Pod, "spec", "enableServiceLinks")
 }
-
-func (p *process) serviceLinksHarm() any { return string(p.LinksHarm()) }
-func (p *process) linkVariable() any     { return p.Distribution.LinkVariable }
-func (p *process) linkService() any      { return p.Distribution.LinkService() }
 
 // linkServiceSeen only counts Services with a cluster IP, because the kubelet sets no variables for
 // others (FromServices in pkg/kubelet/envvars).

@@ -31,10 +31,10 @@ var portFacts = []facts.Row{
 		(*process).excludedTLS, (*process).excludedPlace),
 	facts.Number("tls_inside",
 		"the first port on which Kafka's or ZooKeeper's own TLS passes through the sidecar, excluding an operator's internal ports and the external listener; 0 if there is none",
-		(*process).tlsInside, (*process).tlsInsidePlace),
+		func(p *process) any { return first(p.tlsInsidePorts()) }, (*process).tlsInsidePlace),
 	facts.Boolean("takes_reserved_port",
 		"whether the container listens on a port reserved by Istio",
-		(*process).takesReservedPort, (*process).reservedPlace),
+		func(p *process) any { return p.reservedPort() != 0 }, (*process).reservedPlace),
 	facts.Number("reserved_port",
 		"the first such port; 0 if there is none",
 		(*process).reservedPort, (*process).reservedPlace),
@@ -172,8 +172,6 @@ func (p *process) excludedPlace() facts.Place {
 	return p.orContainer(at)
 }
 
-func (p *process) tlsInside() any { return first(p.tlsInsidePorts()) }
-
 func (p *process) tlsInsidePorts() (ports []int) {
 	for _, end := range p.ownEndpoints() {
 		if p.Owner != nil && slices.Contains(p.Owner.Ports, end.port) {
@@ -241,8 +239,6 @@ func (p *process) reservedInUse() (all []placedPort) {
 	}
 	return all
 }
-
-func (p *process) takesReservedPort() any { return p.reservedPort() != 0 }
 
 func (p *process) reservedPort() any {
 	port, _ := p.reserved()

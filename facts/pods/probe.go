@@ -62,9 +62,6 @@ func (p *process) rejectedRequests() (all []request) {
 	return all
 }
 
-func (p *process) refusedProbe() any     { return p.rejectedRequest().name }
-func (p *process) refusedProbePort() any { return p.rejectedRequest().port }
-
 func (p *process) refusedProbePlace() facts.Place {
 	if at := p.rejectedRequest().at; at != nil {
 		return facts.Nearest(at, "port")
@@ -76,10 +73,10 @@ func (p *process) refusedProbePlace() facts.Place {
 var readinessFacts = []facts.Row{
 	facts.Text("missing_probe", readiness.States,
 		"empty unless a broker has no readiness probe, startup probe, readiness gate or operator; addable if a probe is safe, or else the obstacle: unpublished for unpublished_services, ordered for voters under OrderedReady, peers if unready voters may be unreachable, port if no port is known to suit, proxy if the sidecar would answer, rollout outside a StatefulSet or a Deployment with Recreate",
-		(*process).missingProbe, (*process).missingProbePlace),
+		func(p *process) any { return p.probePlan().State }, (*process).missingProbePlace),
 	facts.Number("probe_port",
 		"the port for the missing probe; 0 if there is none",
-		(*process).probePort, (*process).missingProbePlace),
+		func(p *process) any { return p.probePlan().Port }, (*process).missingProbePlace),
 	facts.Text("unpublished_services", nil,
 		"the voters' Services that need publishNotReadyAddresses before that probe is added, separated by commas",
 		(*process).unpublishedServices, (*process).unpublishedPlace),
@@ -106,8 +103,6 @@ func (p *process) probePlan() *readiness.Plan {
 	return p.cache.probe
 }
 
-func (p *process) missingProbe() any { return p.probePlan().State }
-func (p *process) probePort() any    { return p.probePlan().Port }
 func (p *process) missingProbePlace() facts.Place {
 	return facts.Nearest(p.Container, "readinessProbe")
 }

@@ -17,22 +17,22 @@ import (
 var proxyFacts = []facts.Row{
 	facts.Text("sidecar", []string{"native", "classic", "unknown"},
 		"the sidecar type, from the injected container or the annotation; unknown if the mesh default applies",
-		(*process).sidecar, (*process).sidecarPlace),
+		func(p *process) any { return SidecarKind(p.Workload) }, (*process).sidecarPlace),
 	facts.Text("istio_version", nil,
 		"the version in the sidecar's image; empty if there is no sidecar or the image does not indicate it",
-		(*process).istioVersion, (*process).proxyImagePlace),
+		func(p *process) any { return p.Sidecar.Version() }, (*process).proxyImagePlace),
 	facts.Text("istio_age", []string{"unknown", "resets", "ended", "supported"},
 		"the status of that version: resets before 1.4.3, ended if it is end of life",
-		(*process).istioAge, (*process).proxyImagePlace),
+		func(p *process) any { return istioAge(p.Sidecar.Version(), time.Now()) }, (*process).proxyImagePlace),
 	facts.Boolean("opted_out",
 		"whether the pod disables injection with its own label or annotation",
-		(*process).optedOut, (*process).inMeshPlace),
+		func(p *process) any { return p.membership.OptedOut }, (*process).inMeshPlace),
 	facts.Text("namespace_mtls", []string{"strict", "permissive", "disable", "unknown"},
 		"the PeerAuthentication mode for the pod as a whole",
 		(*process).namespaceMTLS, (*process).container),
 	facts.Boolean("host_network",
 		"whether the pod uses hostNetwork",
-		(*process).hostNetwork, (*process).hostNetworkPlace),
+		func(p *process) any { return p.Pod.At("spec", "hostNetwork").IsTrue() }, (*process).hostNetworkPlace),
 	facts.Boolean("injection_asked",
 		"whether the namespace or pod enables injection, even if no sidecar is injected",
 		(*process).injectionAsked, (*process).container),
@@ -44,22 +44,22 @@ var proxyFacts = []facts.Row{
 		func(p *process) any { return p.proxyStub() != nil }, func(p *process) facts.Place { return p.orContainer(p.proxyStub()) }),
 	facts.Boolean("runs_as_proxy",
 		"whether the container runs as UID or GID 1337, whose traffic bypasses the sidecar",
-		(*process).runsAsProxy, (*process).runsAsProxyPlace),
+		func(p *process) any { return workload.RunsAsProxy(p.Pod, p.Container) != nil }, (*process).runsAsProxyPlace),
 	facts.Text("tcp_probe", nil,
 		"the container's first tcpSocket probe: startupProbe, readinessProbe or livenessProbe",
 		(*process).tcpProbe, (*process).tcpProbePlace),
 	facts.Boolean("rewrites_probes",
 		"whether Istio rewrites the pod's probes to go through its agent, which is the default",
-		(*process).rewritesProbes, (*process).rewritesProbesPlace),
+		func(p *process) any { return p.probesRewritten() }, (*process).rewritesProbesPlace),
 	facts.Text("refused_probe", nil,
 		"the first httpGet or grpc probe or hook that the sidecar rejects, because it is not rewritten and its port requires mTLS; empty if there is none",
-		(*process).refusedProbe, (*process).refusedProbePlace),
+		func(p *process) any { return p.rejectedRequest().name }, (*process).refusedProbePlace),
 	facts.Number("refused_probe_port",
 		"the port of that probe or hook; 0 if there is none",
-		(*process).refusedProbePort, (*process).refusedProbePlace),
+		func(p *process) any { return p.rejectedRequest().port }, (*process).refusedProbePlace),
 	facts.Number("grace_seconds",
 		"the pod's termination grace period in seconds",
-		(*process).graceSeconds, (*process).gracePlace),
+		func(p *process) any { return int(mesh.GracePeriod(p.Pod).Seconds()) }, (*process).gracePlace),
 	facts.Text("grace", []string{"default", "enough", "short", "spent"},
 		"whether that is enough: short if it is below the default of 30 seconds, spent if the preStop hook sleeps for all of it",
 		(*process).grace, (*process).gracePlace),
@@ -68,7 +68,6 @@ var proxyFacts = []facts.Row{
 		(*process).preStopSeconds, (*process).preStopPlace),
 }
 
-func (p *process) sidecar() any              { return SidecarKind(p.Workload) }
 func (p *process) sidecarPlace() facts.Place { return SidecarPlace(p.Workload) }
 
 // SidecarPlace returns the place of the injected sidecar or, before injection, of the native
@@ -92,8 +91,6 @@ func SidecarKind(w *workload.Workload) string {
 	}
 }
 
-func (p *process) istioVersion() any { return p.Sidecar.Version() }
-
 func (p *process) proxyImagePlace() facts.Place {
 	if p.Sidecar.Container == nil {
 		return p.container()
@@ -101,14 +98,9 @@ func (p *process) proxyImagePlace() facts.Place {
 	return facts.Nearest(p.Sidecar.Container, "image")
 }
 
-func (p *process) istioAge() any { return istioAge(p.Sidecar.Version(), time.Now()) }
-
-func (p *process) optedOut() any { return p.membership.OptedOut }
-
 // namespaceMTLS queries port 0, which no port-level policy can match.
 func (p *process) namespaceMTLS() any { return p.peerMode(0) }
 
-func (p *process) hostNetwork() any              { return p.Pod.At("spec", "hostNetwork").IsTrue() }
 func (p *process) hostNetworkPlace() facts.Place { return facts.Nearest(p.Pod, "spec", "hostNetwork") }
 
 func (p *process) injectionAsked() any {
@@ -143,8 +135,6 @@ func (p *process) proxyStub() *document.Node {
 	return nil
 }
 
-func (p *process) runsAsProxy() any { return workload.RunsAsProxy(p.Pod, p.Container) != nil }
-
 func (p *process) runsAsProxyPlace() facts.Place {
 	return p.orContainer(workload.RunsAsProxy(p.Pod, p.Container))
 }
@@ -170,14 +160,11 @@ func (p *process) tcpProbePlace() facts.Place {
 	return p.container()
 }
 
-func (p *process) rewritesProbes() any              { return p.probesRewritten() }
 func (p *process) rewritesProbesPlace() facts.Place { return facts.Nearest(p.Pod, rewriteKeys...) }
 
 func (p *process) gracePlace() facts.Place {
 	return facts.Nearest(p.Pod, "spec", "terminationGracePeriodSeconds")
 }
-
-func (p *process) graceSeconds() any { return int(mesh.GracePeriod(p.Pod).Seconds()) }
 
 func (p *process) grace() any {
 	seconds, asked := p.Pod.At("spec", "terminationGracePeriodSeconds").Int()

@@ -22,19 +22,19 @@ var quorumFacts = []facts.Row{
 		(*process).quorumSize, (*process).serversPlace),
 	facts.Boolean("wildcard_server",
 		"whether a ZooKeeper server's own entry is a wildcard address such as 0.0.0.0",
-		(*process).wildcardServer, (*process).serversPlace),
+		func(p *process) any { return p.hasWildcard() }, (*process).serversPlace),
 	facts.Text("zookeeper_version", nil,
 		"the ZooKeeper version, such as 3.8.4; empty if the image does not indicate it",
 		(*process).zookeeperVersion, (*process).imagePlace),
 	facts.Number("zookeeper_version_number",
 		"the ZooKeeper version as a comparable number: 30804 for 3.8.4; 0 if unknown",
-		(*process).zookeeperVersionNumber, (*process).imagePlace),
+		func(p *process) any { return p.zookeeperNumber() }, (*process).imagePlace),
 	facts.Boolean("dials_sent_address",
 		"whether this ZooKeeper version connects back to the address that a peer sent, even a wildcard",
-		(*process).dialsSentAddress, (*process).imagePlace),
+		func(p *process) any { return catalogue.ZooKeeperDialsSentAddress.Of(p.zookeeperNumber()) }, (*process).imagePlace),
 	facts.Boolean("quorum_ignores_sasl",
 		"whether this ZooKeeper version allows bypassing quorum SASL",
-		(*process).quorumIgnoresSASL, (*process).imagePlace),
+		func(p *process) any { return catalogue.ZooKeeperQuorumIgnoresSASL.Of(p.zookeeperNumber()) }, (*process).imagePlace),
 }
 
 // Properties that determine where a quorum listens.
@@ -137,8 +137,6 @@ func countNames(text string) int {
 	return len(strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" ,\n\t", r) }))
 }
 
-func (p *process) wildcardServer() any { return p.hasWildcard() }
-
 // hasWildcard checks every entry, because a wildcard is only usable as a server's own address.
 func (p *process) hasWildcard() bool {
 	return slices.ContainsFunc(p.servers(), func(s server) bool { return s.host == "0.0.0.0" || s.host == "[::]" })
@@ -225,21 +223,11 @@ func (p *process) zookeeperVersion() any {
 	return p.Version
 }
 
-func (p *process) zookeeperVersionNumber() any { return p.zookeeperNumber() }
-
 func (p *process) zookeeperNumber() int {
 	if p.Role != catalogue.ZooKeeper {
 		return 0
 	}
 	return catalogue.VersionNumber(p.Version)
-}
-
-func (p *process) dialsSentAddress() any {
-	return catalogue.ZooKeeperDialsSentAddress.Of(p.zookeeperNumber())
-}
-
-func (p *process) quorumIgnoresSASL() any {
-	return catalogue.ZooKeeperQuorumIgnoresSASL.Of(p.zookeeperNumber())
 }
 
 func (p *process) imagePlace() facts.Place { return facts.Nearest(p.Container, "image") }

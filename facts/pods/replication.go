@@ -17,19 +17,19 @@ import (
 var replicationFacts = []facts.Row{
 	facts.Text("copies", []string{"", "unplaceable", "unwritable", "barely", "single"},
 		"the worst replication problem: unplaceable if the replication factor exceeds the number of brokers, unwritable if it is below min.insync.replicas, barely if they are equal so that a restart blocks writes with acks=all, and single if it is 1 with several brokers; empty if there is none or it is unknown",
-		(*process).copiesTrouble, (*process).copiesPlace),
+		func(p *process) any { return p.replication().problem }, (*process).copiesPlace),
 	facts.Text("copied", nil,
 		"the affected data, such as new topics; empty if there is no problem",
 		(*process).copied, (*process).copiesPlace),
 	facts.Boolean("copies_new_topics",
 		"whether only new topics are affected, which can override the replication factor",
-		(*process).copiesNewTopics, (*process).copiesPlace),
+		func(p *process) any { return p.replication().property == defaultFactorProperty }, (*process).copiesPlace),
 	facts.Number("copy_count",
 		"the replication factor of the affected data",
-		(*process).copyCount, (*process).copiesPlace),
+		func(p *process) any { return p.replication().copies }, (*process).copiesPlace),
 	facts.Number("copies_in_sync",
 		"the minimum number of in-sync replicas for writes to it with acks=all",
-		(*process).copiesInSync, (*process).copiesInSyncPlace),
+		func(p *process) any { return p.replication().inSync }, (*process).copiesInSyncPlace),
 	facts.Text("copies_in_sync_property", nil,
 		"the property that sets that minimum, such as min.insync.replicas; empty if there is no problem",
 		func(p *process) any { return p.replication().inSyncProperty }, (*process).copiesInSyncPlace),
@@ -173,10 +173,6 @@ func (p *process) countOf(property string, defaultFactor int) (count int, known 
 	return count, setting.Known && err == nil && count > 0
 }
 
-func (p *process) copiesTrouble() any { return p.replication().problem }
-func (p *process) copyCount() any     { return p.replication().copies }
-func (p *process) copiesInSync() any  { return p.replication().inSync }
-
 func (p *process) copied() any {
 	what := p.replication().what
 	if len(what) < 2 {
@@ -185,8 +181,6 @@ func (p *process) copied() any {
 	last := len(what) - 1
 	return strings.Join(what[:last], ", ") + " and " + what[last]
 }
-
-func (p *process) copiesNewTopics() any { return p.replication().property == defaultFactorProperty }
 
 func (p *process) copiesToKeep() any {
 	found := p.replication()

@@ -17,7 +17,7 @@ import (
 var serviceTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Service)},
 		"the subject name (constant)",
-		(*service).subject, (*service).root),
+		func(*service) any { return string(facts.Service) }, (*service).root),
 	facts.Text("service", nil,
 		"the name of the Service",
 		(*service).serviceName, (*service).root),
@@ -27,16 +27,16 @@ var serviceTable = []facts.Row{
 	facts.MeshMode("the pods that it selects", func(s *service) mesh.Mode { return s.membership.Mode() }, (*service).root),
 	facts.Boolean("headless",
 		"whether it is headless",
-		(*service).headless, (*service).headlessPlace),
+		func(s *service) any { return surroundings.Headless(s.Object) }, (*service).headlessPlace),
 	facts.Boolean("names_one_peer",
 		"whether it selects one member of a quorum of two or more, which the others address by the Service's name",
-		(*service).namesOnePeer, (*service).root),
+		func(s *service) any { return s.isMemberService(s.Object) }, (*service).root),
 	facts.Boolean("names_peers",
 		"whether the members of a quorum of two or more address each other by pod DNS names under this Service",
 		(*service).namesPeers, (*service).root),
 	facts.Boolean("publishes_not_ready",
 		"whether it sets publishNotReadyAddresses",
-		(*service).publishesNotReady, (*service).publishesNotReadyPlace),
+		func(s *service) any { return s.Home.Root.At("spec", "publishNotReadyAddresses").IsTrue() }, (*service).publishesNotReadyPlace),
 	facts.Text("readiness", []string{"always", "probed", "needs-quorum"},
 		"the readiness probe of the quorum members: always if there is none, needs-quorum if it cannot succeed without a quorum, probed otherwise",
 		(*service).readiness, (*service).root),
@@ -51,7 +51,7 @@ var serviceTable = []facts.Row{
 		(*service).connectionLimit, (*service).connectionLimitPlace),
 	facts.Boolean("clients_refused",
 		"whether clients send plaintext to a port that requires mTLS, because of plain_by and because no known DestinationRule overrides it",
-		(*service).clientsRefused, (*service).refusedPlace),
+		func(s *service) any { return s.refusedPort() != nil }, (*service).refusedPlace),
 	facts.Text("plain_by", nil,
 		"why clients send plaintext unless a DestinationRule overrides it: \"PeerAuthentication NAME\" for a namespace-wide or mesh-wide DISABLE policy, or \"enableAutoMtls: false\"; empty if they use mTLS",
 		(*service).plainBy, (*service).plainPlace),
@@ -60,7 +60,7 @@ var serviceTable = []facts.Row{
 		(*service).someWithoutSidecar, (*service).headlessPlace),
 	facts.Boolean("lacks_destination_rule",
 		"whether a DestinationRule that enables mTLS for the Service"+missingSuffix,
-		(*service).lacksRule, (*service).lacksRulePlace),
+		func(s *service) any { return s.missingRule() != nil }, (*service).lacksRulePlace),
 }
 
 // service is a Service and the pod that it selects.
@@ -73,11 +73,9 @@ func (s *service) Named() facts.Subject { return facts.Service }
 func (s *service) Called() string       { return s.Name.String() }
 func (s *service) Within() facts.Home   { return s.Home }
 
-func (s *service) subject() any               { return string(facts.Service) }
 func (s *service) root() facts.Place          { return facts.At(s.Home.Root) }
 func (s *service) serviceName() any           { return s.Name.Name }
 func (s *service) inMesh() any                { return string(s.membership.Answer) }
-func (s *service) headless() any              { return surroundings.Headless(s.Object) }
 func (s *service) headlessPlace() facts.Place { return facts.Nearest(s.Home.Root, "spec", "clusterIP") }
 
 // namesPeers checks the member hostnames in the config or, if those are unknown, the StatefulSet's
@@ -97,8 +95,6 @@ func (s *service) namesPeers() any {
 	}
 	return false
 }
-
-func (s *service) namesOnePeer() any { return s.isMemberService(s.Object) }
 
 // isMemberService reports whether a Service with a cluster IP is the address of one quorum member.
 func (p *pod) isMemberService(service surroundings.Object) bool {
@@ -128,10 +124,6 @@ func (s *service) isPodHostname(host string) bool {
 	_, rest, ok := strings.Cut(host, ".")
 	first, _, _ := strings.Cut(rest, ".")
 	return ok && first == s.Name.Name
-}
-
-func (s *service) publishesNotReady() any {
-	return s.Home.Root.At("spec", "publishNotReadyAddresses").IsTrue()
 }
 
 func (s *service) publishesNotReadyPlace() facts.Place {
@@ -257,8 +249,6 @@ func (s *service) refuses(port *document.Node) bool {
 	mode, tls := s.clientMode(s, port)
 	return (mode == "none" || mode == "unknown" && tls.Rule.Root == nil) && s.plainBy() != ""
 }
-
-func (s *service) clientsRefused() any { return s.refusedPort() != nil }
 
 func (s *service) refusedPlace() facts.Place {
 	if port := s.refusedPort(); port != nil {

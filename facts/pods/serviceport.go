@@ -14,7 +14,7 @@ import (
 var servicePortTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.ServicePort)},
 		"the subject name (constant)",
-		(*servicePort).subject, (*servicePort).root),
+		func(*servicePort) any { return string(facts.ServicePort) }, (*servicePort).root),
 	facts.Text("service", nil,
 		"the name of the Service",
 		(*servicePort).serviceName, (*servicePort).root),
@@ -23,7 +23,7 @@ var servicePortTable = []facts.Row{
 		(*servicePort).inMesh, (*servicePort).root),
 	facts.Boolean("istio_seen",
 		"whether the pods behind it have a sidecar, or the input has a mesh config or one of Istio's objects",
-		(*servicePort).istioSeen, (*servicePort).root),
+		func(s *servicePort) any { return s.membership.Answer == mesh.Yes || s.hasIstioObjects() }, (*servicePort).root),
 	facts.MeshMode("the pods behind it", func(s *servicePort) mesh.Mode { return s.membership.Mode() }, (*servicePort).root),
 	facts.Number("port",
 		"the port number",
@@ -39,7 +39,7 @@ var servicePortTable = []facts.Row{
 		(*servicePort).protocolWord, (*servicePort).protocolPlace),
 	facts.Text("app_protocol", nil,
 		"the value of appProtocol; empty if unset",
-		(*servicePort).appProtocol, (*servicePort).appProtocolPlace),
+		func(s *servicePort) any { return s.port.Get("appProtocol").Text() }, (*servicePort).appProtocolPlace),
 	facts.Text("serves", []string{"", servesKafka, servesZooKeeper, servesHTTP},
 		"the protocol that the target port serves; empty if unknown",
 		(*servicePort).serves, (*servicePort).root),
@@ -54,7 +54,7 @@ var servicePortTable = []facts.Row{
 		(*servicePort).otherProtocol, (*servicePort).protocolPlace),
 	facts.Text("mtls", []string{"strict", "permissive", "disable", "unknown"},
 		"the PeerAuthentication mode on the target port; unknown if the port bypasses the sidecar",
-		(*servicePort).mtls, (*servicePort).mtlsPlace),
+		func(s *servicePort) any { return s.mtlsOf(s.target(s.port)) }, (*servicePort).mtlsPlace),
 	facts.Text("client_tls", clientTLSValues,
 		"the DestinationRule TLS mode for the port"+clientTLSMeaning,
 		(*servicePort).clientTLS, (*servicePort).clientTLSPlace),
@@ -74,7 +74,6 @@ func (s *servicePort) Called() string {
 	return fmt.Sprintf("port %v of %s", s.number(), s.service.Called())
 }
 
-func (s *servicePort) subject() any      { return string(facts.ServicePort) }
 func (s *servicePort) root() facts.Place { return facts.At(s.port) }
 
 func (s *servicePort) number() any {
@@ -106,7 +105,6 @@ func (s *servicePort) protocolWord() any {
 	return s.port.Get("name").Text()
 }
 
-func (s *servicePort) appProtocol() any              { return s.port.Get("appProtocol").Text() }
 func (s *servicePort) appProtocolPlace() facts.Place { return facts.Nearest(s.port, "appProtocol") }
 
 func (s *servicePort) serves() any {
@@ -154,8 +152,6 @@ func (s *servicePort) otherProtocol() any {
 	return protocol
 }
 
-func (s *servicePort) mtls() any { return s.mtlsOf(s.target(s.port)) }
-
 func (s *servicePort) mtlsPlace() facts.Place {
 	if at, ok := s.peerPlace(s.target(s.port)); ok {
 		return at
@@ -180,5 +176,3 @@ var istioKinds = []surroundings.Kind{
 	surroundings.PeerAuthentication, surroundings.DestinationRule, surroundings.AuthorizationPolicy, surroundings.Sidecar,
 	surroundings.EnvoyFilter, surroundings.Gateway, surroundings.VirtualService, surroundings.ServiceEntry,
 }
-
-func (s *servicePort) istioSeen() any { return s.membership.Answer == mesh.Yes || s.hasIstioObjects() }

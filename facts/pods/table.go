@@ -29,7 +29,7 @@ func processSubjects() []facts.Subject {
 }
 
 // processTable returns the facts about a process. To add a fact, add a row to one of the lists,
-// each of which is defined next to the methods that compute it.
+// each of which is defined next to the code that computes it.
 func processTable() []facts.Row {
 	return slices.Concat(processFacts, meshFacts, proxyFacts, driftFacts, portFacts, advertisedFacts, quorumFacts, identityFacts, listenerFacts, containerFacts, javaFacts, transportFacts, limitFacts, zooKeeperFacts, durabilityFacts, startFacts, startupFacts, readinessFacts, memberFacts, quorumTLSFacts, spreadFacts, replicationFacts, rackFacts, budgetFacts, bindFacts, timeoutFacts, fleetFacts, headerFacts, pluginFacts, versionFacts, companionFacts)
 }
@@ -38,7 +38,7 @@ func processTable() []facts.Row {
 var processFacts = []facts.Row{
 	facts.Text("subject", roleNames(),
 		"the role of the process; a combined KRaft node is a broker",
-		(*process).subject, (*process).container),
+		func(p *process) any { return string(p.Role) }, (*process).container),
 	facts.Text("container", nil,
 		"the name of the container that runs the process",
 		(*process).containerName, (*process).container),

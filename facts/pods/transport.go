@@ -14,19 +14,19 @@ import (
 var transportFacts = []facts.Row{
 	facts.Boolean("allows_broken_tls",
 		"whether a property enables an insecure TLS version",
-		(*process).allowsBrokenVersion, (*process).brokenVersionPlace),
+		func(p *process) any { return p.brokenVersion() != "" }, (*process).brokenVersionPlace),
 	facts.Text("broken_tls_version", nil,
 		"the first insecure TLS version that is enabled, such as TLSv1; empty if there is none",
 		(*process).brokenVersion, (*process).brokenVersionPlace),
 	facts.Boolean("allows_broken_cipher",
 		"whether a property enables an insecure cipher suite",
-		(*process).allowsBrokenCipher, (*process).brokenCipherPlace),
+		func(p *process) any { return p.brokenCipher() != "" }, (*process).brokenCipherPlace),
 	facts.Text("broken_cipher", nil,
 		"the first insecure cipher suite that is enabled; empty if there is none",
 		(*process).brokenCipher, (*process).brokenCipherPlace),
 	facts.Text("password_listener_in_clear", nil,
 		"the first listener that uses SASL/PLAIN without TLS; empty if there is none, or in ambient mode, where the node proxy encrypts traffic",
-		(*process).clearPasswordListener, (*process).protocolsPlace),
+		func(p *process) any { return first(p.clearPasswordListeners()) }, (*process).protocolsPlace),
 }
 
 // The Kafka and ZooKeeper properties that select TLS versions and cipher suites.
@@ -112,8 +112,6 @@ func (p *process) brokenVersion() any {
 	return version
 }
 
-func (p *process) allowsBrokenVersion() any { return p.brokenVersion() != "" }
-
 func (p *process) brokenVersionPlace() facts.Place {
 	_, property := p.findItem(p.versionProperties(), isBrokenVersion)
 	return p.settingPlace(property)
@@ -124,14 +122,10 @@ func (p *process) brokenCipher() any {
 	return cipher
 }
 
-func (p *process) allowsBrokenCipher() any { return p.brokenCipher() != "" }
-
 func (p *process) brokenCipherPlace() facts.Place {
 	_, property := p.findItem(p.cipherProperties(), isBrokenCipher)
 	return p.settingPlace(property)
 }
-
-func (p *process) clearPasswordListener() any { return first(p.clearPasswordListeners()) }
 
 func (p *process) clearPasswordListeners() (names []string) {
 	if p.membership.Ambient == mesh.Yes {

@@ -9,9 +9,6 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// HasPartitionACLs reports whether the broker applies partition grants.
-func (b *Broker) HasPartitionACLs() (answer mesh.Answer, why string) { return b.Has(PartitionACLs) }
-
 // Has reports whether PartitionACLs or AuditLog is on in the node as it is configured. why is
 // the reason for any answer but yes. A failed self-test of the plugin cannot be seen here.
 func (b *Broker) Has(feature *Feature) (answer mesh.Answer, why string) {

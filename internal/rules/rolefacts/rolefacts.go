@@ -55,10 +55,10 @@ var Class = facts.Class{
 			(*rule).operations, (*rule).place),
 		facts.Text("administration", nil,
 			"the first operation that makes a subject a Kafka administrator: Alter, ClusterAction or All on the cluster; empty if there is none",
-			(*rule).administration, (*rule).place),
+			func(r *rule) any { return r.allowed(administers) }, (*rule).place),
 		facts.Text("changes_all", nil,
 			"the first operation that modifies all topics, such as Write; empty if there is none",
-			(*rule).changesAll, (*rule).place),
+			func(r *rule) any { return r.allowed(changesAllTopics) }, (*rule).place),
 		facts.Text("unreadable", nil,
 			"the first permission in it that Strimzi's User Operator cannot read, such as \"Describe on all delegation-tokens\"; empty if there is none",
 			func(r *rule) any { return r.unreadable }, (*rule).place),
@@ -291,9 +291,6 @@ func (r *rule) operations() any {
 	}
 	return all.String()
 }
-
-func (r *rule) administration() any { return r.allowed(administers) }
-func (r *rule) changesAll() any     { return r.allowed(changesAllTopics) }
 
 func administers(b access.Binding) bool {
 	return b.Resource == access.Cluster && b.Operation&(access.All|access.Alter|access.ClusterAction) != 0
