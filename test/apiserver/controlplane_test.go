@@ -30,7 +30,7 @@ import (
 // meshNamespace is Istio's root namespace.
 const meshNamespace = "istio-system"
 
-// plane is the control plane that all tests share. Each test uses its own namespaces.
+// plane is the control plane that the tests of one process share. Each test uses its own namespaces.
 var plane *controlPlane
 
 func TestMain(m *testing.M) {
@@ -39,6 +39,18 @@ func TestMain(m *testing.M) {
 	}
 	if os.Getenv(asNoOpHandler) != "" {
 		os.Exit(runNoOpHandler())
+	}
+	flag.Parse()
+	if testFlag("list") != "" {
+		os.Exit(m.Run())
+	}
+	if isSharded() {
+		if err := runShards(); err != nil {
+			fmt.Printf("%v\nFAIL\n", err)
+			os.Exit(1)
+		}
+		fmt.Println("PASS")
+		return
 	}
 	os.Exit(func() int {
 		started, err := startControlPlane(nil)
@@ -56,6 +68,9 @@ func TestMain(m *testing.M) {
 		if err := flag.Set("test.parallel", "6"); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			return 1
+		}
+		if os.Getenv(asShard) != "" {
+			return runAsShard(m)
 		}
 		return m.Run()
 	}())
@@ -80,6 +95,12 @@ func startControlPlane(flags map[string]string) (_ *controlPlane, err error) {
 	assets, err := assetsDirectory()
 	if err != nil {
 		return nil, err
+	}
+	// The control plane uses most of the tests' CPU time, so trade memory for some of it. envtest passes
+	// on only this process's environment, and later processes must not inherit the setting.
+	if os.Getenv("GOGC") == "" {
+		os.Setenv("GOGC", "300")
+		defer os.Unsetenv("GOGC")
 	}
 	server := &envtest.APIServer{Path: filepath.Join(assets, "kube-apiserver")}
 	// envtest disables the ServiceAccount admission plugin. This control plane runs the controller,

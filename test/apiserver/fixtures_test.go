@@ -140,14 +140,24 @@ var admissions struct {
 	all  []*admitted
 }
 
+// admitting lists the tests that call eachAdmitted. They run in one shard.
+var admitting = []string{
+	"TestRecognizedPodsReachTheWebhook", "TestPatchesApplyAndMatchTheCheckedTree", "TestPolicyMakesASubsetOfWebhookChanges",
+	"TestTemplateAndPodGetTheSameVerdict", "TestCLIAndWebhookGiveTheSameVerdict",
+}
+
 // eachAdmitted runs a test on every object of every fixture.
 func eachAdmitted(t *testing.T, test func(*testing.T, *admitted)) {
 	t.Helper()
+	if os.Getenv(asShard) != "" && !slices.Contains(admitting, t.Name()) {
+		t.Fatal("add this test to admitting, or its shard admits all fixtures again")
+	}
 	admissions.once.Do(func() {
 		fixtures := readFixtures(t)
 		installKind(t, meshKind("EnvoyFilter"))
 		installKind(t, meshKind("Sidecar"))
 		awaitSidecarWatch(t)
+		gates := newSharedGates(t)
 		came := make([][]*admitted, len(fixtures))
 		t.Run("admit", func(t *testing.T) {
 			for i, f := range fixtures {
@@ -156,7 +166,7 @@ func eachAdmitted(t *testing.T, test func(*testing.T, *admitted)) {
 					if f.meshConfig == "" && len(f.settings.Identity.Ports) == 0 {
 						t.Parallel()
 					}
-					came[i] = f.admit(t)
+					came[i] = f.admit(t, gates)
 				})
 			}
 		})
@@ -182,7 +192,7 @@ func awaitSidecarWatch(t *testing.T) {
 }
 
 // admit creates each object of a fixture in its own copy of its namespace, and waits for the pods.
-func (f *fixture) admit(t *testing.T) (all []*admitted) {
+func (f *fixture) admit(t *testing.T, gates *sharedGates) (all []*admitted) {
 	t.Helper()
 	if f.meshConfig != "" {
 		defer setMeshConfig(t, f.meshConfig)()
@@ -200,7 +210,7 @@ func (f *fixture) admit(t *testing.T) (all []*admitted) {
 		}
 		namespace := newNamespace(t, labels, annotations)
 		haveFilters(t, f.settings.Identity.Ports)
-		g := newGate(t, namespace, f.settings)
+		g := gates.add(t, namespace, f.settings)
 		a := &admitted{fixture: f, name: object.GetKind() + "-" + object.GetName(), namespace: &corev1.Namespace{}, state: slices.Concat(
 			f.have(t, surroundings.Service, namespace), f.have(t, surroundings.Sidecar, namespace),
 			f.have(t, surroundings.ConfigMapKind, namespace), f.haveLimits(t, namespace))}

@@ -57,32 +57,50 @@ const gateTimeoutSeconds int32 = 30
 func newGate(t *testing.T, namespace string, s settings.Settings) *gate {
 	t.Helper()
 	g := &gate{namespace: namespace}
+	g.serve(t, g.handler(s))
+	registerWebhooks(t, namespace, g.url, g.authority, s, func(selector *metav1.LabelSelector) { only(selector, namespace) })
+	g.await(t)
+	return g
+}
+
+func (g *gate) handler(s settings.Settings) http.Handler {
 	state := surroundings.WithSettings(plane.state, s.Mesh)
 	asked := &recordingReviewer{Reviewer: pipeline.New(s, state)}
 	admission := webhook.NewAdmission(asked, "sluice-system", webhook.NewMetrics(), slog.New(slog.DiscardHandler))
 	mux := http.NewServeMux()
 	mux.Handle(webhook.MutatePath, g.recording(admission.MutateHandler()))
 	mux.Handle(webhook.ValidatePath, g.recording(admission.ValidateHandler()))
-	g.serve(t, mux)
+	return mux
+}
 
-	endpoint := webhook.Endpoint{Namespace: "sluice-system", URL: g.url, CABundle: g.authority, Expression: workload.By(s.Catalogue()).MatchExpression()}
+func matchExpression(s settings.Settings) string { return workload.By(s.Catalogue()).MatchExpression() }
+
+// registerWebhooks creates the webhook configurations for the namespaces that narrow leaves.
+func registerWebhooks(t *testing.T, name, url string, authority []byte, s settings.Settings, narrow func(*metav1.LabelSelector)) {
+	t.Helper()
+	endpoint := webhook.Endpoint{Namespace: "sluice-system", URL: url, CABundle: authority, Expression: matchExpression(s)}
 	mutating := webhook.MutatingConfiguration(endpoint)
-	mutating.Name += "-" + namespace
+	mutating.Name += "-" + name
 	for i := range mutating.Webhooks {
-		only(mutating.Webhooks[i].NamespaceSelector, namespace)
+		narrow(mutating.Webhooks[i].NamespaceSelector)
 		mutating.Webhooks[i].TimeoutSeconds = new(gateTimeoutSeconds)
 	}
 	validating := webhook.ValidatingConfiguration(endpoint)
-	validating.Name += "-" + namespace
+	validating.Name += "-" + name
 	for i := range validating.Webhooks {
-		only(validating.Webhooks[i].NamespaceSelector, namespace)
+		narrow(validating.Webhooks[i].NamespaceSelector)
 		validating.Webhooks[i].TimeoutSeconds = new(gateTimeoutSeconds)
 	}
 	createForTest(t, mutating)
 	createForTest(t, validating)
+}
+
+// await waits until the API server calls the gate.
+func (g *gate) await(t *testing.T) {
+	t.Helper()
 	eventually(t, "the webhook configurations", func(ctx context.Context) error {
 		probe := &corev1.Pod{
-			ObjectMeta: named(namespace, "probe"),
+			ObjectMeta: named(g.namespace, "probe"),
 			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "zookeeper", Image: "zookeeper:3.9"}}},
 		}
 		if err := plane.client.Create(ctx, probe, client.DryRunAll); err != nil {
@@ -94,7 +112,6 @@ func newGate(t *testing.T, namespace string, s settings.Settings) *gate {
 		return nil
 	})
 	g.forget()
-	return g
 }
 
 // serve starts an HTTPS server for the test.

@@ -44,6 +44,7 @@ func injectSidecars(t *testing.T, namespace, image string) {
 // that the webhook then makes in a server-side dry run.
 func TestPlanAgreesWithAServerSideDryRun(t *testing.T) {
 	installKind(t, meshKind("EnvoyFilter"))
+	gates := newSharedGates(t)
 	var changes, ofIdentity atomic.Int64
 	t.Run("fixtures", func(t *testing.T) {
 		for _, f := range readFixtures(t) {
@@ -54,7 +55,7 @@ func TestPlanAgreesWithAServerSideDryRun(t *testing.T) {
 					defer setMeshConfig(t, f.meshConfig)()
 				}
 				for namespace, templates := range f.templates(t) {
-					for _, code := range f.compareWithDryRun(t, namespace, templates) {
+					for _, code := range f.compareWithDryRun(t, gates, namespace, templates) {
 						if changes.Add(1); code == verdict.PrincipalLabel {
 							ofIdentity.Add(1)
 						}
@@ -101,7 +102,7 @@ func (f *fixture) templates(t *testing.T) map[string][]corev1.PodTemplateSpec {
 	return all
 }
 
-func (f *fixture) compareWithDryRun(t *testing.T, like string, templates []corev1.PodTemplateSpec) (compared []verdict.Code) {
+func (f *fixture) compareWithDryRun(t *testing.T, gates *sharedGates, like string, templates []corev1.PodTemplateSpec) (compared []verdict.Code) {
 	t.Helper()
 	labels, annotations := inMesh, map[string]string(nil)
 	if namespace, ok := f.namespaces[like]; ok {
@@ -133,7 +134,7 @@ func (f *fixture) compareWithDryRun(t *testing.T, like string, templates []corev
 	if err != nil {
 		t.Fatal(err)
 	}
-	g := newGate(t, namespace, f.settings)
+	g := gates.add(t, namespace, f.settings)
 	for _, template := range templates {
 		g.forget()
 		err := plane.client.Create(t.Context(), podFrom(template, namespace, template.Name+"-next"), client.DryRunAll)
