@@ -114,7 +114,7 @@ func appendReplaced(dst []byte, text string, pairs []Pair) []byte {
 next:
 	for at := 0; at < len(text); {
 		for i := range pairs {
-			if pair := &pairs[i]; strings.HasPrefix(text[at:], pair.From) {
+			if pair := &pairs[i]; pair.From[0] == text[at] && strings.HasPrefix(text[at:], pair.From) {
 				dst = append(dst, pair.To...)
 				at += len(pair.From)
 				continue next

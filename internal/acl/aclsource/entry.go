@@ -55,7 +55,7 @@ func Entries(ctx context.Context, in facts.Home, state surroundings.Surroundings
 	case slices.Contains(CrossplaneKinds, kind):
 		return FromCrossplane, readCrossplane(in.Root).entries
 	}
-	if w := workload.Outline(in.Root, in.Name.Namespace); w != nil && mayRunTool(w.Pod.Get("spec")) {
+	if w := workload.Outline(in.Root, in.Name.Namespace); w != nil && mayRunTool(ctx, w, state) {
 		if source := readPod(ctx, w, state); source != nil {
 			return FromCommand, source.entries
 		}
@@ -63,10 +63,24 @@ func Entries(ctx context.Context, in facts.Home, state surroundings.Surroundings
 	return FromCommand, nil
 }
 
-// mayRunTool reports whether a pod names kafka-acls, or uses a ConfigMap that could. It spares most pods
-// the tracing of their scripts.
-func mayRunTool(node *document.Node) bool {
-	return node != nil && (strings.HasPrefix(node.Key, "configMap") || strings.Contains(node.Text(), "acls") || slices.ContainsFunc(node.Children, mayRunTool))
+// mayRunTool reports whether a pod or one of its ConfigMaps names kafka-acls. It spares most pods the
+// tracing of their scripts.
+func mayRunTool(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) bool {
+	configMaps := script.NewSight(ctx, w.Object.Namespace, state)
+	defer configMaps.Close()
+	var names func(node *document.Node) bool
+	names = func(node *document.Node) bool {
+		if strings.HasPrefix(node.Key, "configMap") {
+			for _, text := range configMaps.ConfigMap(node.Get("name").Text()).Texts {
+				if strings.Contains(text.Value, "acls") {
+					return true
+				}
+			}
+		}
+		return strings.Contains(node.Text(), "acls") || slices.ContainsFunc(node.Children, names)
+	}
+	spec := w.Pod.Get("spec")
+	return spec != nil && mayUseKafka(w) && names(spec)
 }
 
 // entryOf returns an ACL whose parts are all at one node.

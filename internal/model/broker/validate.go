@@ -35,7 +35,7 @@ func (c *Config) Problem() *Problem {
 	if p == nil || !p.Role.ServesKafka() || p.Distribution.Owner != nil || c.Value(RolesProperty).Default {
 		return nil
 	}
-	v := &validator{config: c, version: p.VersionNumber(), values: map[string]Value{}}
+	v := &validator{config: c, version: p.VersionNumber(), values: make(map[string]Value, 14)}
 	for _, check := range []func() *Problem{
 		v.checkReferences, v.checkRoles, v.checkNodeID, v.checkQuorum, v.checkProtocolMap, v.checkListeners,
 		v.checkControllerListeners, v.checkInterBrokerListener, v.checkAdvertised,

@@ -24,8 +24,19 @@ func (e endpoints) has(name string) bool {
 
 var securityProtocols = []string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"}
 
-// endpoint is the form of a listener in Kafka's SocketServerConfigs.
-var endpoint = regexp.MustCompile(`^(.*)://\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0-9]+)$`)
+// splitEndpoint splits NAME://HOST:PORT as the expression in Kafka's SocketServerConfigs does, which is too
+// slow for admission.
+func splitEndpoint(entry string) (name, host, port string, ok bool) {
+	scheme, colon := strings.LastIndex(entry, "://"), strings.LastIndexByte(entry, ':')
+	if scheme < 0 || scheme == colon {
+		return "", "", "", false
+	}
+	name, host, port = entry[:scheme], strings.TrimSuffix(strings.TrimPrefix(entry[scheme+3:colon], "["), "]"), entry[colon+1:]
+	const digits = "0123456789"
+	number := strings.TrimPrefix(port, "-")
+	return name, host, port, !strings.Contains(name, "\n") && number != "" && strings.Trim(number, digits) == "" &&
+		strings.Trim(host, digits+"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-%._:") == ""
+}
 
 func (v *validator) checkProtocolMap() *Problem {
 	value := v.value(ProtocolMapProperty)
@@ -102,15 +113,15 @@ func (v *validator) parseEndpoints(property string) (parsed endpoints, found *Pr
 		if entry = strings.TrimSpace(entry); entry == "" && v.version < strictLists {
 			continue
 		}
-		match := endpoint.FindStringSubmatch(entry)
-		if value.Unknown && (len(match) == 0 || strings.Contains(match[1], unknownPart)) {
+		name, host, port, ok := splitEndpoint(entry)
+		if value.Unknown && (!ok || strings.Contains(name, unknownPart)) {
 			return endpoints{}, nil // a reference may stand for whole entries
 		}
-		if match == nil {
+		if !ok {
 			return parsed, problem(property, "write each as NAME://HOST:PORT", "%s has the invalid entry %.100q", property, entry)
 		}
-		listener := workload.Listener{Name: strings.ToUpper(match[1]), Host: match[2]}
-		listener.Port, _ = parseInt(match[3])
+		listener := workload.Listener{Name: strings.ToUpper(name), Host: host}
+		listener.Port, _ = parseInt(port)
 		switch {
 		case slices.Contains(parsed.all, listener) && (v.version == 0 || v.version >= onlyKRaft):
 			continue // Kafka 4.3 drops a repeated entry
