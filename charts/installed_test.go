@@ -156,10 +156,11 @@ func TestEveryValueIsInferred(t *testing.T) {
 	if got := slices.Sorted(maps.Keys(samples)); !slices.Equal(got, want) {
 		t.Fatalf("samples cover\n%q\nbut the values are\n%q", got, want)
 	}
+	unchanged := render(t)
 	for path, written := range samples {
 		t.Run(path, func(t *testing.T) {
 			text := render(t, written)
-			if bytes.Equal(text, render(t)) {
+			if bytes.Equal(text, unchanged) {
 				t.Fatal("the value has no effect")
 			}
 			given := givenBy(t, text)

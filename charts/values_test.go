@@ -2,6 +2,7 @@ package charts
 
 import (
 	"bytes"
+	"errors"
 	"io/fs"
 	"maps"
 	"reflect"
@@ -40,6 +41,13 @@ func TestValidationMatchesHelm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if err := errors.Join(schema.Validate(any(defaults)), check(defaults)); err != nil {
+		t.Fatal(err)
+	}
+	// Each case below validates one top-level value, which is enough while no keyword relates them.
+	if got := slices.Sorted(maps.Keys(read.(map[string]any))); !slices.Equal(got, []string{"$schema", "additionalProperties", "properties", "title", "type"}) {
+		t.Fatalf("the schema has the keywords %q", got)
+	}
 	tried, rejected := 0, 0
 	eachProperty(read, nil, func(path []string) {
 		for _, other := range substitutes {
@@ -53,6 +61,7 @@ func TestValidationMatchesHelm(t *testing.T) {
 			}
 			values, _ := given.(map[string]any)
 			merged := cloneMaps(defaults)
+			maps.DeleteFunc(merged, func(key string, _ any) bool { return key != path[0] })
 			mergeInto(merged, values)
 			want, got := schema.Validate(any(merged)), check(merged)
 			if tried++; want != nil {

@@ -73,10 +73,11 @@ func TestStdinIsReadOnce(t *testing.T) {
 
 func TestUncachedInputsAreReread(t *testing.T) {
 	directory := t.TempDir()
+	// Only the first file fits into the cache of 2 MiB.
 	comment := "# " + strings.Repeat("x", 1<<20) + "\n"
 	for i := range 3 {
 		file := filepath.Join(directory, string(rune('a'+i))+".yaml")
-		if err := os.WriteFile(file, []byte(strings.Repeat(comment, 32)+podYAML), 0o600); err != nil {
+		if err := os.WriteFile(file, []byte(comment+podYAML), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -38,6 +38,12 @@ func TestScripts(t *testing.T) {
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		UpdateScripts:       *update,
+		// The scripts start sluice more than a thousand times, and collecting garbage during package
+		// initialization takes a quarter of a short command.
+		Setup: func(env *testscript.Env) error {
+			env.Setenv("GOGC", "400")
+			return nil
+		},
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
 			"exits":      exits,
 			"replace":    replace,
