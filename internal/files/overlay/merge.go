@@ -24,10 +24,3 @@ func Merge(object, patch *document.Node) ([]byte, error) {
 	}
 	return jsonpatch.MergePatch(object.AppendJSON(nil), patch.AppendJSON(nil))
 }
-
-// Applies reports whether a patch names an object. Either may leave its namespace to a kustomization.
-func Applies(patch, object *document.Node) bool {
-	of := func(root *document.Node, key string) string { return root.At("metadata", key).Text() }
-	a, b := of(patch, "namespace"), of(object, "namespace")
-	return patch.Get("kind").Text() == object.Get("kind").Text() && of(patch, "name") == of(object, "name") && (a == b || a == "" || b == "")
-}
