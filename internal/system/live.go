@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/unwatched"
 	"github.com/sluice-dev/sluice/internal/system/graph"
@@ -19,6 +20,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // Live is a Kubernetes cluster. A command lists only the part that it needs, so that it works with fewer
@@ -99,7 +101,7 @@ func (l *Live) ACLs(ctx context.Context, wanted Wanted, status StatusReader) (So
 		}
 	}
 	acls := &liveACLs{Live: l, wanted: wanted}
-	source := l.source(l.State, append(all, acls.listRoles(ctx)...))
+	source := l.source(l.State, slices.Concat(all, acls.listRoles(ctx), l.stoppedController(ctx)))
 	source.Objects = slices.Concat(source.Objects[len(l.Pods):], l.Pods) // a resource names its brokers before their pods do
 	err := acls.noteLimits(ctx, status)
 	if acls.limits != nil {
@@ -107,6 +109,20 @@ func (l *Live) ACLs(ctx context.Context, wanted Wanted, status StatusReader) (So
 	}
 	source.Unread, source.live = unread, acls
 	return source, err
+}
+
+// stoppedController returns the Deployment of the Roles controller if it is scaled to 0, so that no pod shows it.
+func (l *Live) stoppedController(ctx context.Context) []surroundings.Object {
+	if l.Settings.Roles.Controller == "" || len(fallback.Of(ctx).Forbidden()) > 0 || slices.ContainsFunc(l.Pods, func(pod pipeline.Request) bool {
+		return pod.Root.At("metadata", "labels", "app.kubernetes.io/name").Text() == clientconfig.ControllerApp
+	}) {
+		return nil
+	}
+	all, _ := l.List(ctx, templateKinds[0]) // without it, the answer assumes a controller
+	return slices.DeleteFunc(all, func(object surroundings.Object) bool {
+		name := workload.Identify(object.Root)
+		return name.Namespace+"/"+name.Name != l.Settings.Roles.Controller || object.Root.At("spec", "replicas").Text() != "0"
+	})
 }
 
 // listRoles returns the Roles that concern Kafka and, if there are any, all RoleBindings.

@@ -2,9 +2,11 @@ package apiserver
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -15,6 +17,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/audit"
@@ -156,6 +159,33 @@ func kraftPod(namespace string) *corev1.Pod {
 		{Name: "KAFKA_LISTENERS", Value: "PLAINTEXT://:9092,CONTROLLER://:9093"},
 	}
 	return pod
+}
+
+func TestWhoCanSeesAControllerThatIsScaledToZero(t *testing.T) {
+	w := installWatched(t)
+	createForTest(t, &rbacv1.Role{ObjectMeta: named(w.kafka, "rides"), Rules: []rbacv1.PolicyRule{
+		{APIGroups: []string{"kafka.sluice.dev"}, Resources: []string{"topics"}, ResourceNames: []string{"rides"}, Verbs: []string{"write"}},
+	}})
+	createForTest(t, &rbacv1.RoleBinding{
+		ObjectMeta: named(w.kafka, "rides"), RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "rides"},
+		Subjects: []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: w.kafka, Name: "dispatch"}},
+	})
+	deployment := &appsv1.Deployment{ObjectMeta: named(w.namespace, w.controller)}
+	if err := plane.client.Patch(t.Context(), deployment, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":0}}`))); err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, "the end of its pods", func(ctx context.Context) error {
+		var list corev1.PodList
+		if err := plane.client.List(ctx, &list, client.InNamespace(w.namespace), client.MatchingLabels(deployment.Spec.Selector.MatchLabels)); err != nil || len(list.Items) > 0 {
+			return errors.Join(err, errors.New("one is left"))
+		}
+		return nil
+	})
+	file := filepath.Join(t.TempDir(), "settings.yaml")
+	if err := os.WriteFile(file, fmt.Appendf(nil, "roles: {namespaces: [%s], controller: %s/%s}", w.kafka, w.namespace, w.controller), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	asked(t, "who-can write topic rides --cluster "+w.kafka+"/events --settings "+file, w.kafka, w.admin, "the Roles controller has no pods", 2)
 }
 
 func TestAuditOfKafkasNamespaceFindsAPolicyThatCutsOffTheController(t *testing.T) {

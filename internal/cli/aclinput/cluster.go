@@ -79,7 +79,7 @@ func (r *Reader) finishCluster(ctx context.Context, all *inventory.Set) error {
 	return cmp.Or(all.Undecided, r.Finish(all))
 }
 
-// ReadWithClient is like load. If the files do not show who the client of --as is, it also reads that
+// ReadWithClient is like ReadAny. If the files do not show who the client of --as is, it also reads that
 // from the Kubernetes cluster.
 func (r *Reader) ReadWithClient(ctx context.Context) (*inventory.Set, error) {
 	if r.As == "" && len(r.Workloads()) == 0 || len(r.ContextFiles) > 0 || len(r.Files) == 0 && !r.Brokers.Given() {

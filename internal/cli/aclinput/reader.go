@@ -15,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/aclquery"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
+	"github.com/sluice-dev/sluice/mesh"
 )
 
 // Reader holds the flags that say where the ACLs come from, and the question that they are read for.
@@ -79,7 +80,7 @@ func (r *Reader) ReadACLs(ctx context.Context, names []string, fromBrokers bool)
 	if err := all.RangeDoubt(); err != nil && !r.ChangesACLs {
 		r.Warn(err)
 	}
-	if len(all.Bindings)+len(all.Uncertain)+len(all.REST) == 0 {
+	if len(all.Bindings)+len(all.Uncertain)+len(all.REST) == 0 && all.Management.Answer != mesh.No {
 		advice := "; check whether the command that produced it failed"
 		if all.Described && all.Cluster != "" {
 			// The input is not empty, and may hold the ACLs of another cluster.
@@ -174,7 +175,7 @@ func (r *Reader) ReadToGrant(ctx context.Context) (*inventory.Set, error) {
 	return &inventory.Set{Inventory: &inventory.Inventory{Roles: inventory.RoleSource{KafkaNamespaces: settings.Roles.Namespaces}}}, err
 }
 
-// ReadWithClients is like load, and reads all workloads of the cluster too, also those without pods.
+// ReadWithClients is like ReadAny, and reads all workloads of the cluster too, also those without pods.
 func (r *Reader) ReadWithClients(ctx context.Context) (*inventory.Set, error) {
 	if len(r.Files) > 0 || r.Brokers.Given() {
 		return r.ReadAny(ctx)

@@ -67,7 +67,7 @@ func (s *Session) Explain(err error) error {
 	return s.live.Explain(err)
 }
 
-// CurrentACLs is that of the client, with explain.
+// CurrentACLs lists the ACLs, and explains a denial.
 func (s *Session) CurrentACLs(ctx context.Context) ([]access.Binding, error) {
 	acls, err := s.Client.CurrentACLs(ctx)
 	return acls, s.Explain(err)

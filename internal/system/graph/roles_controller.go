@@ -22,6 +22,7 @@ import (
 // addresses, because it tries them all.
 type controllerLink struct {
 	from      *Member
+	security  links.Security
 	addresses []links.Address
 	// others are the addresses that its config may name instead, if that cannot be read.
 	others []links.Address
@@ -47,8 +48,8 @@ func (n *Network) addControllers(ctx context.Context) {
 			continue
 		}
 		for _, cluster := range config.Clusters {
-			link := controllerLink{from: member, addresses: n.bootstrapAddresses(ctx, member, &cluster)}
-			if cluster.Bootstrap == "" {
+			link := controllerLink{from: member, security: securityOf(member, &cluster)}
+			if link.addresses = n.bootstrapAddresses(ctx, member, &cluster); cluster.Bootstrap == "" {
 				link.addresses, _ = n.brokerAddresses(ctx, cluster.Namespace, config.IdentityPorts)
 			}
 			n.controllerLinks = append(n.controllerLinks, link)
@@ -59,6 +60,18 @@ func (n *Network) addControllers(ctx context.Context) {
 	}
 }
 
+// securityOf returns the security protocol with which a controller connects. Its properties are in a Secret.
+func securityOf(controller *Member, cluster *rolesconfig.Cluster) links.Security {
+	security := links.Security{In: controller.In}
+	if cluster.CommandConfig == "" {
+		security.TLS, security.SASL = mesh.No, mesh.No
+	}
+	if cluster.TokenFile != "" {
+		security.SASL, security.Mechanism = mesh.Yes, "OAUTHBEARER"
+	}
+	return security
+}
+
 // dialBest gives the controller the address that is most likely to work, so that a closed port
 // alongside an open one is not reported.
 func (n *Network) dialBest(ctx context.Context, link *controllerLink) {
@@ -66,7 +79,7 @@ func (n *Network) dialBest(ctx context.Context, link *controllerLink) {
 	var answer mesh.Answer
 	client, all := link.from.client, slices.Concat(link.addresses, link.others)
 	for i, to := range all {
-		client.SetUsage(to, links.Usage{Protocol: links.Kafka})
+		client.SetUsage(to, links.Usage{Protocol: links.Kafka, Security: link.security})
 		if one := n.follow(ctx, n.tracer, link.from, to); !link.unsure && (best == nil || links.Compare(one.Answer, answer) > 0) {
 			best, answer = &all[i], one.Answer
 		}
@@ -82,7 +95,7 @@ func (n *Network) bootstrapAddresses(ctx context.Context, from *Member, cluster 
 	deployed := slices.ContainsFunc(n.servers, func(server *links.Server) bool { return server.Broker && server.Object.Namespace == cluster.Namespace })
 	parsed, _ := clientconfig.Parse(cluster.Bootstrap, clientconfig.KafkaPort)
 	for _, to := range parsed {
-		from.client.SetUsage(links.Address(to), links.Usage{Protocol: links.Kafka})
+		from.client.SetUsage(links.Address(to), links.Usage{Protocol: links.Kafka, Security: securityOf(from, cluster)})
 		if c := n.follow(ctx, n.tracer, from, links.Address(to)); c.Server != nil && len(c.Server.Ports) > 0 || deployed && c.Answer == mesh.No {
 			all = append(all, links.Address(to))
 		}

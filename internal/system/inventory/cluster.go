@@ -82,15 +82,15 @@ func (inv *Inventory) Select(text string) []*Cluster {
 	})
 	wanted := ParseCluster(text)
 	switch {
-	case len(own) > 0 || wanted.Namespace == "":
+	case len(own) > 0:
 		return own
-	case len(inv.Roles.managedIn(wanted.Namespace)) == 0:
+	case wanted.Namespace != "" && len(inv.Roles.managedIn(wanted.Namespace)) == 0:
 		return keep(func(c *Cluster) bool { return c.Namespace == wanted.Namespace && c.Namespace == wanted.Name })
 	}
 	return keep(func(c *Cluster) bool {
 		// If the brokers are hidden, only their Service shows their own name.
 		entry := c.Management.entry
-		return entry != nil && !c.Management.guessed && entry.Namespace == wanted.Namespace &&
+		return entry != nil && !c.Management.guessed && entry.Namespace == cmp.Or(wanted.Namespace, entry.Namespace) &&
 			(entry.Name == wanted.Name || inv.Limited != nil && entry.dials(wanted.Name))
 	})
 }

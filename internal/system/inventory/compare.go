@@ -58,7 +58,7 @@ func (sel *Selection) Compare(before, after *Set, traffic *aclusage.Traffic) (*D
 	switch d.Differs = len(d.Changes)+len(settings) > 0; {
 	case d.Differs:
 		d.Notes = slices.Concat(settings, Limited(slices.DeleteFunc(unknown, isPrinted)), Limited(retained(before, after)))
-		if why := after.Management.Why; why != nil && after.hasRoles {
+		if why := after.Management.Why; why != nil && after.hasRoles && !slices.Contains(unknown, why) {
 			d.Notes = append(d.Notes, fmt.Errorf("this counts the Roles as declared, but %w", why))
 		}
 	case len(unknown) > 0:
@@ -160,6 +160,12 @@ func (sel *Selection) incomparable(before, after *Set) (reasons []error) {
 		for _, removal := range difference(before.RemovalTexts(), after.RemovalTexts()) {
 			reasons = append(reasons, fmt.Errorf("only one side removes %s, which the brokers may have although no object declares it", removal))
 		}
+	}
+	if before.Management.naming == nil && after.Management.naming != nil {
+		reasons = append(reasons, after.Management.Why)
+	}
+	if was, is := before.kafkaNamespace, after.kafkaNamespace; was != is && was != "" && is != "" {
+		reasons = append(reasons, fmt.Errorf("the Roles are for Kafka clusters in different namespaces, %s and %s; select one with --cluster NAMESPACE/NAME", was, is))
 	}
 	if sel.ACLsOnly {
 		return reasons

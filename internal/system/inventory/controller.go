@@ -58,7 +58,7 @@ type Entry struct {
 
 // dials reports whether the bootstrap address suggests the brokers with that name.
 func (e *Entry) dials(name string) bool {
-	return strings.HasPrefix(e.Bootstrap, name+".") || operator.ParentAt(e.Bootstrap).Name == name
+	return name != "" && (strings.HasPrefix(e.Bootstrap, name+".") || operator.ParentAt(e.Bootstrap).Name == name)
 }
 
 // manage adds an entry. Of two equal ones, that of a controller which writes counts.

@@ -116,6 +116,8 @@ func (inv *Inventory) check(c *Cluster, e *Entry, guessed bool) Management {
 		m.Answer, m.Why = mesh.No, fmt.Errorf("the Roles controller cannot connect to %s: %s; see sluice can-connect", best.To, best.Because)
 	case best.Answer == mesh.Unknown && m.Answer == mesh.Yes:
 		m.Assumption = "the Roles controller can connect to " + best.To + ", which sluice can-connect cannot confirm"
+	case e.CommandConfig+e.TokenFile != "" && m.Answer == mesh.Yes:
+		m.Assumption = "the brokers accept the credentials of the Roles controller"
 	}
 	if m.Answer == mesh.Yes {
 		inv.checkNaming(c, &m)

@@ -24,12 +24,13 @@ func KnowsAccounts(listener *pods.ClientListener) bool {
 // OfferedIdentity returns the kinds of listener that the chosen brokers of a namespace have. One that
 // cannot be read may have mesh identity.
 func (sel *Selection) OfferedIdentity(inv *Inventory, namespace string) satoken.Identity {
-	has := func(methods ...pods.AuthMethod) bool {
-		return slices.ContainsFunc(inv.Listeners, func(l pods.ClientListener) bool {
-			return slices.Contains(methods, l.By) && l.Brokers.Namespace == namespace && sel.IsChosen(inv, &l)
-		})
-	}
-	return cmp.Or(sel.BrokersIdentity, satoken.IdentityOf(has(pods.KnownByMesh, pods.KnownUnseen), has(broker.AuthToken)))
+	return cmp.Or(sel.BrokersIdentity, satoken.IdentityOf(sel.offers(inv, namespace, pods.KnownByMesh, pods.KnownUnseen), sel.offers(inv, namespace, broker.AuthToken)))
+}
+
+func (sel *Selection) offers(inv *Inventory, namespace string, methods ...pods.AuthMethod) bool {
+	return slices.ContainsFunc(inv.Listeners, func(l pods.ClientListener) bool {
+		return slices.Contains(methods, l.By) && l.Brokers.Namespace == namespace && sel.IsChosen(inv, &l)
+	})
 }
 
 // identity returns the value of --identity, or else that in the controller's config, or else the offered
@@ -45,12 +46,14 @@ func (sel *Selection) identity(all *Set, namespace string) (names satoken.Identi
 	}
 }
 
-// noteIdentity sets Set.withoutTokens, or warns if the controller leaves out the tokens that the brokers accept.
+// noteIdentity sets Set.withoutTokens, or warns if the controller leaves out names that the brokers use.
 func (sel *Selection) noteIdentity(all *Set, target kafkaroles.Target, declared []access.Binding) {
 	inv := all.Inventory
 	names, inferred := sel.identity(all, target.Namespace)
 	if offered := sel.OfferedIdentity(inv, target.Namespace); sel.Identity == "" && offered.HasTokens() && !names.HasTokens() {
 		sel.Notify(fmt.Errorf("the brokers accept service account tokens, but the controller grants only to mesh identities; to change that, set identity: %s in rbacSync.clusters", offered))
+	} else if sel.Identity == "" && names == satoken.Token && sel.offers(inv, target.Namespace, pods.KnownByMesh) {
+		sel.Notify(fmt.Errorf("the brokers use mesh identity, but the controller grants only to tokens; to change that, set identity: %s in rbacSync.clusters", offered))
 	}
 	if inferred && names.HasTokens() {
 		all.withoutTokens = func() ([]access.Binding, map[string]bool) {

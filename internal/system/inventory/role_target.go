@@ -24,14 +24,16 @@ func (sel *Selection) roleTarget(all *Set) (target kafkaroles.Target, err error)
 	config, entry := &rolesconfig.Config{}, rolesconfig.Cluster{Namespace: named.Namespace, Name: sel.labelValue(inv, named.Name)}
 	byMesh, err := sel.AccountNaming(all, named.Namespace)
 	if listed := all.Management.entry; listed != nil && (!sel.ChangesACLs || listed.Namespace == named.Namespace) {
-		if entry = listed.Cluster; sel.Asks && listed.controller != nil {
-			config = listed.controller.config
+		own := config
+		if entry = listed.Cluster; listed.controller != nil {
+			own = listed.controller.config
+		}
+		if sel.Asks {
+			config = own
 		}
 		// Management has compared the two formats if the brokers have one.
-		if sel.Asks && sel.BrokersNaming == nil && !slices.ContainsFunc(inv.Listeners, func(l pods.ClientListener) bool {
-			return l.By == pods.KnownByMesh && sel.IsChosen(inv, &l)
-		}) {
-			byMesh = entry.MeshNaming(cmp.Or(sel.TrustDomain, config.TrustDomain, inv.trustDomain, rolesconfig.DefaultTrustDomain))
+		if !sel.ChangesACLs && sel.BrokersNaming == nil && !sel.offers(inv, named.Namespace, pods.KnownByMesh) {
+			byMesh = entry.MeshNaming(cmp.Or(sel.TrustDomain, own.TrustDomain, inv.trustDomain, rolesconfig.DefaultTrustDomain))
 		}
 	}
 	entry.Identity, _ = sel.identity(all, entry.Namespace)

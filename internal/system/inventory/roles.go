@@ -86,7 +86,7 @@ func (sel *Selection) addDeclared(all *Set) error {
 	declared := result.ACLs()
 	sel.doubtDelegation(all, target)
 	sel.noteIdentity(all, target, declared)
-	all.hasRoles, all.REST = true, result.REST()
+	all.hasRoles, all.kafkaNamespace, all.REST = true, target.Namespace, result.REST()
 	if source.Live && len(declared) > 0 {
 		all.Doubts = append(all.Doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
 	}
@@ -214,7 +214,7 @@ func joinDistinct(all []error) error {
 // which one is meant. The names are those of the controller's config, not of any object.
 func (sel *Selection) checkClusterLabels(all *Set, target kafkaroles.Target) error {
 	switch names := all.Inventory.Roles.Clusters(); {
-	case len(names) == 0 || slices.Contains(names, target.Name):
+	case len(names) == 0 || slices.Contains(names, target.Name), sel.Asks && all.Management.Answer == mesh.No && !all.Inventory.Roles.Live:
 	case sel.Cluster == "" && target.Name == "":
 		return fmt.Errorf("the label %s limits some objects to a Kafka cluster (%s); select one with --cluster", kafkaroles.ClusterLabel, Abbreviate(names))
 	default:

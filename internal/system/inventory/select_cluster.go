@@ -31,10 +31,17 @@ func (sel *Selection) Choose(all *Set) error {
 	}
 	all.Config.AllowIfNone = sel.AllowIfNone
 	inv := all.Inventory
-	if sel.Cluster == "" && sel.ClientsCluster != nil {
-		sel.reached = sel.ClientsCluster(inv)
-	} else if sel.Cluster != "" {
+	var used []pods.ClusterName
+	if sel.ClientsCluster != nil {
+		used = sel.ClientsCluster(inv)
+	}
+	if sel.Cluster != "" {
 		sel.reached = inv.calledByController(sel.Cluster)
+		if named := inv.Select(sel.Cluster); len(named) == 1 && len(used) > 0 && !slices.ContainsFunc(named[0].Brokers, func(one *BrokerConfig) bool { return slices.Contains(used, one.Cluster) }) {
+			sel.Notify(fmt.Errorf("the client connects to Kafka cluster %s, but --cluster asks about %s", used[0], named[0]))
+		}
+	} else if sel.ClientsCluster != nil {
+		sel.reached = used
 	}
 	clusters, brokers := sel.Clusters(inv)
 	if len(clusters) > 1 && sel.User != "" {

@@ -54,8 +54,9 @@ type Set struct {
 	Management Management
 	ofRoles    [2]int
 	unwritten  []access.Binding
-	// hasRoles is true if the input has Roles with ACLs.
-	hasRoles bool
+	// hasRoles is true if the input has Roles with ACLs, and kafkaNamespace is the one that they were resolved for.
+	hasRoles       bool
+	kafkaNamespace string
 	// Declared is true if the set comes from manifests, and Described if they include the brokers.
 	Declared, Described bool
 	// Cluster and Authorizer are the names of the Kafka cluster and of its authorizer class, if known.
