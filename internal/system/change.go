@@ -73,6 +73,6 @@ func (s *System) Derive(ctx context.Context, change Change) *System {
 	state := newChangedState(ctx, s.Pipeline, objects, s.Extent == graph.Running)
 	source.Pipeline = s.Pipeline.With(*s.Pipeline.Settings(), surroundings.WithSettings(state, s.Pipeline.Settings().Mesh))
 	next := s.derive(source, state.scopes())
-	next.origin, next.restarts = s, len(change.Restart) > 0
+	next.origin, next.applied, next.restarts = s, applied, len(change.Restart) > 0
 	return next
 }

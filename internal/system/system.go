@@ -50,6 +50,7 @@ type System struct {
 	// origin is the system that this one was derived from until the graph is built, by a change of these scopes.
 	origin   *System
 	changed  []memo.Scope
+	applied  []pipeline.Request
 	restarts bool
 
 	network   *graph.Network
@@ -80,10 +81,15 @@ func (s *System) Network(ctx context.Context) (*graph.Network, error) {
 		before, _ = s.origin.Network(ctx) // without it, nothing is reused
 		s.origin = nil
 	}
-	if s.network, s.failure = graph.New(ctx, s.tracked, s.traced(s.Objects), s.traced(s.Context), s.Extent, s.pods); s.failure != nil {
-		return nil, s.failure
+	if before != nil && !s.restarts && s.pods.Intact() {
+		s.network = before.WithPolicies(ctx, s.tracked, s.applied, s.changed)
 	}
-	s.network.Unlisted = append(s.network.Unlisted, s.unlisted...)
+	if s.network == nil {
+		if s.network, s.failure = graph.New(ctx, s.tracked, s.traced(s.Objects), s.traced(s.Context), s.Extent, s.pods); s.failure != nil {
+			return nil, s.failure
+		}
+		s.network.Unlisted = append(s.network.Unlisted, s.unlisted...)
+	}
 	if before != nil && s.restarts {
 		s.network.MovesFrom(before, "")
 	} else if before != nil {

@@ -5,10 +5,13 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"regexp"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/graph"
@@ -52,7 +55,7 @@ func (f *fleet) edit(t *testing.T, r *rand.Rand) (change system.Change) {
 	t.Helper()
 	before := maps.Clone(f.objects)
 	for range 1 + r.IntN(2) {
-		switch i := r.IntN(len(f.clients)); r.IntN(10) {
+		switch i := r.IntN(len(f.clients)); r.IntN(12) {
 		case 0, 1:
 			delete(f.objects, pick(r, slices.Sorted(maps.Keys(f.objects))...))
 		case 2:
@@ -68,6 +71,8 @@ func (f *fleet) edit(t *testing.T, r *rand.Rand) (change system.Change) {
 			} else {
 				f.addController(r)
 			}
+		case 6, 7:
+			f.relist(r)
 		default:
 			f.addPolicy(r)
 		}
@@ -80,6 +85,16 @@ func (f *fleet) edit(t *testing.T, r *rand.Rand) (change system.Change) {
 	}
 	change.Apply = requests(t, applied, surroundings.NewFiles("", ""))
 	return change
+}
+
+// relist replaces a client's name in the AuthorizationPolicies, or empties a list.
+func (f *fleet) relist(r *rand.Rand) {
+	for _, key := range slices.Sorted(maps.Keys(f.objects)) {
+		if team, name := clientName(r.IntN(len(f.clients))); strings.HasPrefix(key, "AuthorizationPolicy/") {
+			account := fmt.Sprintf(`["cluster.local/ns/%s/sa/%s"`, team, name)
+			f.objects[key] = regexp.MustCompile(`\["[^"]*"(, )?`).ReplaceAllString(f.objects[key], pick(r, account+"$1", account+"$1", "["))
+		}
+	}
 }
 
 // traced traces every connection to Kafka by itself. The keys name the client and the address.
@@ -124,6 +139,7 @@ func summary(t *testing.T, c system.Comparison) (lines []string) {
 	for _, cluster := range inv.Clusters {
 		sel, acls := &inventory.Selection{Cluster: cluster.String(), Asks: true, Notify: func(error) {}}, &inventory.Set{Inventory: inv, Declared: true}
 		unknown := errors.Join(sel.Choose(acls), sel.AddRoles(acls), sel.Finish(acls))
+		slices.SortFunc(acls.Bindings, func(a, b access.Binding) int { return strings.Compare(a.String(), b.String()) })
 		lines = append(lines, fmt.Sprintln("cluster", cluster, cluster.Management.Answer, cluster.Management.Why, acls.Bindings, unknown))
 	}
 	_, details := traced(t, c.After)

@@ -70,7 +70,7 @@ func randomFleet(r *rand.Rand) *fleet {
 		f.addClient(r, i)
 		f.addGrant(r, i)
 	}
-	for range r.IntN(3) {
+	for range r.IntN(4) {
 		f.addPolicy(r)
 	}
 	if r.IntN(8) > 0 {

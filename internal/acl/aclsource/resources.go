@@ -150,7 +150,7 @@ func holdsACLs(node *document.Node) bool {
 // tool, or a template, workflow or Helm release with such resources or with commands in it.
 func readOther(root *document.Node) *Source {
 	kind := surroundings.KindOf(root)
-	if kind.Name == "CustomResourceDefinition" || kind.Group == "kustomize.config.k8s.io" {
+	if kind.Name == "CustomResourceDefinition" || kind.Group == "kustomize.config.k8s.io" || kind == surroundings.AuthorizationPolicy {
 		return nil
 	}
 	var find func(node *document.Node) *document.Node

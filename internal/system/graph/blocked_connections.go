@@ -34,13 +34,14 @@ var (
 // returns the blocked ones.
 func (n *Network) Endings(ctx context.Context) pipeline.BlockedConnections {
 	all := &blockedCollector{pipeline.BlockedConnections{}, map[blockedKey]*objects.Connection{}}
+	n.quiet = make(map[*workloadPods]bool, len(n.Members))
 	for _, member := range n.Members {
 		if ctx.Err() != nil {
 			return nil
 		}
 		// A ConfigMap that no workload uses may have no client at all.
-		if member.underReview && !member.patched && member.Object.Kind != "ConfigMap" && !n.runsController(member) && !n.worksPlainly(ctx, member) {
-			n.addBlocked(ctx, all, member)
+		if member.underReview && !member.patched && member.Object.Kind != "ConfigMap" && !n.runsController(member) {
+			n.quiet[member.read] = n.worksPlainly(ctx, member) || !n.addBlocked(ctx, all, member)
 		}
 	}
 	n.addBlockedOperated(ctx, all)
@@ -51,8 +52,8 @@ func (n *Network) Endings(ctx context.Context) pipeline.BlockedConnections {
 	return all.BlockedConnections
 }
 
-// addBlocked adds the blocked connections to the addresses in a member's config.
-func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member *Member) {
+// addBlocked adds the blocked connections to the addresses in a member's config, and reports whether it has any.
+func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member *Member) (added bool) {
 	replication, replicates := n.replicationAddress(ctx, member)
 	record := func(to links.Address, one *links.Connection, depends objects.Dependency) {
 		hop := reportableHop(member, one)
@@ -69,6 +70,7 @@ func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member 
 		if hop.Code == verdict.LinkNetworkPolicy && !member.isApplication() || replicates && to == replication && objects.Ending(one) != nil {
 			found.Kind = objects.NodeClient
 		}
+		added = true
 		all.add(found, hop)
 	}
 	addresses := n.configuredAddresses(ctx, member, true)
@@ -90,6 +92,7 @@ func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member 
 			}
 		}
 	}
+	return added
 }
 
 // isSpare reports whether a bootstrap address fails to resolve while another of the same setting does

@@ -67,40 +67,49 @@ func (c *classifier) learnObject(root *document.Node, namespace string) {
 		c.learn(root.Get("specs"), "")
 		return
 	}
-	policy := appendFields(appendFields([]byte(namespace), root.At("metadata", "annotations"), []string{lastApplied}), spec, []string{"rules"})
-	for _, rule := range spec.Get("rules").Items() {
-		for _, from := range rule.Get("from").Items() {
-			source := from.Get("source")
-			context := string(appendFields(appendFields(slices.Clip(policy), rule, []string{"from"}), source, []string{"principals"}))
-			for _, principal := range source.Get("principals").Items() {
-				c.learnPrincipal(principal, context)
+	for _, one := range listingsOf(root, namespace) {
+		if one.account == "" {
+			if !c.words[one.context] {
+				c.learn(document.NewString(one.context).WithKey(one.context), "")
 			}
-			for _, field := range source.Entries() {
-				if field.Key != "principals" {
-					c.learn(field, "")
-				}
-			}
+			continue
 		}
-		c.learn(rule.Get("when"), "")
+		if c.contexts[one.context] == 0 {
+			c.contexts[one.context] = len(c.contexts) + 1
+		}
+		if i, listed := slices.BinarySearch(c.listings[one.account], c.contexts[one.context]); !listed {
+			c.listings[one.account] = slices.Insert(c.listings[one.account], i, c.contexts[one.context])
+		}
 	}
 }
 
-const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
+// listing is a service account in the principals of an AuthorizationPolicy, and all else that decides what it
+// means there. Without an account, it is any other part of the policy.
+type listing struct{ context, account string }
 
-func (c *classifier) learnPrincipal(principal *document.Node, context string) {
-	at := strings.Index(principal.Value, "/ns/")
-	if at < 0 || strings.Contains(principal.Value, "*") {
-		c.learn(principal, "")
-		return
+// listingsOf divides a policy, so that two with the same set of listings have the same effect.
+func listingsOf(root *document.Node, namespace string) []listing {
+	spec, metadata := root.Get("spec"), root.Get("metadata")
+	policy := appendFields([]byte(namespace+" "), metadata.Get("annotations"), []string{"kubectl.kubernetes.io/last-applied-configuration"})
+	policy = appendFields(append(policy, metadata.At("labels", "istio.io/rev").Text()...), spec, []string{"rules"})
+	all := []listing{{context: string(policy)}}
+	for _, rule := range spec.Get("rules").Items() {
+		common := appendFields(slices.Clip(policy), rule, []string{"from"})
+		all = append(all, listing{context: fmt.Sprintf("%s %t", common, len(rule.Get("from").Items()) == 0)})
+		for _, from := range rule.Get("from").Items() {
+			principals := from.At("source", "principals").Items()
+			context := fmt.Sprintf("%s %t ", appendFields(slices.Clip(common), from.Get("source"), []string{"principals"}), len(principals) == 0)
+			all = append(all, listing{context: context})
+			for _, principal := range principals {
+				if at := strings.Index(principal.Value, "/ns/"); at < 0 || strings.Contains(principal.Value, "*") {
+					all = append(all, listing{context: context + principal.Value})
+				} else {
+					all = append(all, listing{context + principal.Value[:at], principal.Value[at+1:]})
+				}
+			}
+		}
 	}
-	context += principal.Value[:at]
-	if c.contexts[context] == 0 {
-		c.contexts[context] = len(c.contexts) + 1
-	}
-	account := principal.Value[at+1:]
-	if i, listed := slices.BinarySearch(c.listings[account], c.contexts[context]); !listed {
-		c.listings[account] = slices.Insert(c.listings[account], i, c.contexts[context])
-	}
+	return all
 }
 
 // learn adds the words below a node, apart from the hosts that a rule or route is for.

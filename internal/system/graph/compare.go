@@ -6,12 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
-	"github.com/sluice-dev/sluice/internal/system/memo"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -45,7 +42,10 @@ func Compare(ctx context.Context, before, after *Network) (all []Change, err err
 	}
 	earlier := before.tracing().members
 	for key, member := range after.keyedMembers() {
-		was, is := before.outcomesOf(ctx, earlier[key]), after.outcomesOf(ctx, member)
+		if after.tracing().origin == before && after.isSpared(member) {
+			continue
+		}
+		was, is := before.outcomesOf(ctx, earlier[key], after.traced.hasFew()), after.outcomesOf(ctx, member, after.traced.hasFew())
 		for _, one := range was {
 			// The address no longer leads to a server, although the client still has it.
 			if outcomeAt(is, one.to).answer == "" && slices.Contains(member.client.Dials, one.to) {
@@ -110,10 +110,12 @@ type traced struct {
 	byClass map[string][]outcome
 	classes *classifier
 	sites   *multicluster.Mesh
-	// inherited holds the outcomes of the network that this one was derived from, if only the policies of the
-	// namespaces in changed differ.
-	inherited map[*workloadPods][]outcome
+	// origin is set if the network was derived from one that differs only in the policies of the namespaces in
+	// changed. If accounts is not nil, those differ only in whether they list these service accounts.
+	origin    *Network
+	inherited map[*workloadPods]*Member
 	changed   []string
+	accounts  map[string]bool
 }
 
 func (n *Network) tracing() *traced {
@@ -121,30 +123,6 @@ func (n *Network) tracing() *traced {
 		n.traced = &traced{members: maps.Collect(n.keyedMembers()), outcomes: map[*Member][]outcome{}, byClass: map[string][]outcome{}}
 	}
 	return n.traced
-}
-
-// localKinds only decide the connections from or to their own namespace, or none at all.
-var localKinds = []surroundings.Kind{
-	surroundings.AuthorizationPolicy, surroundings.PeerAuthentication, surroundings.NetworkPolicy, kafkaroles.RoleKind, kafkaroles.BindingKind,
-}
-
-// DerivesFrom lets the network reuse the outcomes of an earlier one that the changed objects cannot affect.
-func (n *Network) DerivesFrom(ctx context.Context, before *Network, changed []memo.Scope) {
-	t := n.tracing()
-	for _, scope := range changed {
-		if !slices.Contains(localKinds, scope.Kind) || scope.Namespace == "" || scope.Namespace == n.state.Mesh(ctx).RootNamespace {
-			return
-		}
-		if scope.Kind.Group != kafkaroles.RoleKind.Group {
-			t.changed = append(t.changed, scope.Namespace)
-		}
-	}
-	t.inherited = map[*workloadPods][]outcome{}
-	for _, member := range before.Members {
-		if before.isPlainClient(member) {
-			t.inherited[member.read] = before.outcomesOf(ctx, member)
-		}
-	}
 }
 
 // isPlainClient reports whether a member's connections only depend on its own workload.
@@ -157,22 +135,28 @@ func (n *Network) worksPlainly(ctx context.Context, member *Member) bool {
 	if n.traced == nil || !n.isPlainClient(member) {
 		return false
 	}
-	all := n.outcomesOf(ctx, member)
+	if n.isSpared(member) && n.traced.origin.quiet != nil {
+		return n.traced.origin.quiet[member.read]
+	}
+	all := n.outcomesOf(ctx, member, n.traced.hasFew())
 	return len(all) > 0 && !slices.ContainsFunc(all, func(one outcome) bool { return !one.plain })
 }
 
-// outcomesOf returns those of a member, which may be nil. It only traces what no other member or network shows.
-func (n *Network) outcomesOf(ctx context.Context, member *Member) []outcome {
+// outcomesOf returns those of a member, which may be nil. Unless alone is set, it only traces what no other
+// member or network shows.
+func (n *Network) outcomesOf(ctx context.Context, member *Member, alone bool) []outcome {
 	t := n.tracing()
 	all, known := t.outcomes[member]
 	switch {
 	case known || member == nil || ctx.Err() != nil:
 		return all
-	case !n.isPlainClient(member):
+	case alone || !n.isPlainClient(member):
 		all = n.traceOutcomes(ctx, member)
 	default:
-		if all, known = t.inherited[member.read]; known && !t.affects(member, all) {
-			break
+		if earlier := t.inherited[member.read]; earlier != nil {
+			if all = t.origin.outcomesOf(ctx, earlier, false); n.isSpared(member) || !t.affects(member, all) {
+				break
+			}
 		}
 		if t.classes == nil {
 			t.classes = n.newClassifier(ctx)
@@ -187,9 +171,12 @@ func (n *Network) outcomesOf(ctx context.Context, member *Member) []outcome {
 	return all
 }
 
+// hasFew reports whether so few clients can have changed that tracing each costs less than finding the equal ones.
+func (t *traced) hasFew() bool { return t.accounts != nil && len(t.accounts) <= 16 }
+
 func (t *traced) affects(member *Member, all []outcome) bool {
 	isChanged := func(namespace string) bool { return namespace == "" || slices.Contains(t.changed, namespace) }
-	return len(t.changed) > 0 && (isChanged(member.Object.Namespace) || slices.ContainsFunc(all, func(one outcome) bool {
+	return len(t.changed) > 0 && (t.accounts != nil || isChanged(member.Object.Namespace) || slices.ContainsFunc(all, func(one outcome) bool {
 		return one.namespaces == nil || slices.ContainsFunc(one.namespaces, isChanged)
 	}))
 }

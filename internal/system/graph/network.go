@@ -31,6 +31,8 @@ type Network struct {
 	reviewed map[verdict.Object]bool
 	extent   Extent
 	managed  []*managed
+	// made holds the objects that their operators will create.
+	made     []surroundings.Object
 	state    surroundings.Surroundings
 	pipeline *pipeline.Pipeline
 	servers  []*links.Server
@@ -58,6 +60,8 @@ type Network struct {
 	move *move
 	// traced is nil until the network is compared with another.
 	traced *traced
+	// quiet marks the workloads for which Endings has found nothing to report.
+	quiet map[*workloadPods]bool
 }
 
 // Member is a workload in a Network.
@@ -143,35 +147,44 @@ const (
 // New builds the graph of clients and servers. requests are the objects under review, and
 // others are their context. known may be nil.
 func New(ctx context.Context, p *pipeline.Pipeline, requests, others []pipeline.Request, extent Extent, known *Memo) (*Network, error) {
-	n := &Network{
-		pipeline: p, extent: extent, sources: map[*links.Server]pipeline.Request{}, reviewed: map[verdict.Object]bool{},
-		listeners: map[*links.Server][]pods.ClientListener{}, nodes: map[*links.Server]*topology.Node{},
-		failedStartups: map[*links.Server]*startupFailure{},
+	n := &Network{extent: extent, pipeline: p, sources: map[*links.Server]pipeline.Request{}, reviewed: map[verdict.Object]bool{}, nodes: map[*links.Server]*topology.Node{}}
+	var err error
+	if known.Watch(func() { err = n.addMembers(ctx, definitionsOf(requests, others), known) }); err != nil {
+		return nil, err
 	}
-	for _, one := range definitionsOf(requests, others) {
-		if err := cmp.Or(ctx.Err(), n.add(ctx, &one, known)); err != nil {
-			return nil, err
+	n.useState(ctx, p)
+	return n, nil
+}
+
+func (n *Network) addMembers(ctx context.Context, all []definition, known *Memo) error {
+	for i := range all {
+		if err := cmp.Or(ctx.Err(), n.add(ctx, &all[i], known)); err != nil {
+			return err
 		}
 	}
 	n.assignClusters()
-	var made []surroundings.Object
 	for _, m := range n.managed {
-		made = append(made, n.addManaged(ctx, m)...)
+		n.made = append(n.made, n.addManaged(ctx, m)...)
 	}
 	n.addOperators(ctx)
 	n.bindScalers()
-	n.state = p.State()
-	switch extent {
+	return nil
+}
+
+// useState computes all that does not follow from the members alone.
+func (n *Network) useState(ctx context.Context, p *pipeline.Pipeline) {
+	n.pipeline, n.state, n.controllerLinks, n.traced, n.quiet = p, p.State(), nil, nil, nil
+	n.listeners, n.failedStartups = map[*links.Server][]pods.ClientListener{}, map[*links.Server]*startupFailure{}
+	switch n.extent {
 	case Part:
 	case Whole:
 		n.state = surroundings.Whole(n.state, surroundings.Unknown)
 	case Running:
 		n.state = surroundings.Whole(n.state, surroundings.Absent)
 	}
-	n.state = surroundings.Replacing(n.state, made...)
+	n.state = surroundings.Replacing(n.state, n.made...)
 	n.useServers(n.servers)
 	n.addControllers(ctx)
-	return n, nil
 }
 
 // useServers creates the tracers.

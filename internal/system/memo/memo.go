@@ -134,3 +134,20 @@ func (t *Table[T]) Get(object *document.Node, compute func() T) T {
 	}
 	return known.value
 }
+
+// Watch notes what a function looks up apart from the results of the table, for Intact.
+func (t *Table[T]) Watch(compute func()) {
+	if t != nil {
+		delete(t.all(), nil)
+	}
+	t.Get(nil, func() (none T) {
+		compute()
+		return none
+	})
+}
+
+// Intact reports whether the change has spared all results of the origin, and what Watch has noted.
+func (t *Table[T]) Intact() bool {
+	origin := t.origin
+	return origin != nil && len(t.all()) == len(origin.all())
+}
