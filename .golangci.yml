@@ -137,6 +137,7 @@ linters:
             - github.com/sluice-dev/sluice/internal/files
             - github.com/sluice-dev/sluice/internal/findings
             - github.com/sluice-dev/sluice/internal/kafka/jaas
+            - github.com/sluice-dev/sluice/internal/strs
           deny:
             - { pkg: github.com/sluice-dev/sluice, desc: see the layers in docs/architecture.md }
         internal-repository:
@@ -147,6 +148,7 @@ linters:
             - github.com/sluice-dev/sluice/internal/files
             - github.com/sluice-dev/sluice/internal/findings
             - github.com/sluice-dev/sluice/internal/repository
+            - github.com/sluice-dev/sluice/internal/strs
           deny:
             - { pkg: github.com/sluice-dev/sluice, desc: see the layers in docs/architecture.md }
         internal-model:

@@ -9,6 +9,7 @@
 //   - document parses YAML and JSON into a tree that knows its source positions, and edits it.
 //   - surroundings has the cluster state around an object, and settings Sluice's own configuration.
 //   - internal/files opens and renders files, and internal/repository finds what a directory deploys.
+//   - internal/strs formats lists and untrusted text for messages.
 //   - internal/kube reads from the Kubernetes API, and internal/kafka from brokers.
 //
 // # Recognizing

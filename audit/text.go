@@ -6,6 +6,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -76,7 +77,7 @@ func (p *Place) Count() string {
 	case len(p.Pods) == 0:
 		return ""
 	case len(p.Pods) != 1:
-		return " (" + plural(len(p.Pods), "pod") + ")"
+		return " (" + strs.Count(len(p.Pods), "pod") + ")"
 	case strings.HasSuffix(p.Workload, "/"+p.Pods[0]):
 		return ""
 	default:
@@ -126,13 +127,6 @@ func (r *Report) Counts() map[verdict.Severity]int {
 // Sentence returns the report's summary line.
 func (r *Report) Sentence() string {
 	counts := r.Counts()
-	return fmt.Sprintf("%s with Kafka or ZooKeeper in %s: %s, %s, %s", plural(len(r.Pods), "pod"), plural(len(r.Namespaces), "namespace"),
-		plural(counts[verdict.Error], "error"), plural(counts[verdict.Warning], "warning"), plural(counts[verdict.Info], "info"))
-}
-
-func plural(count int, what string) string {
-	if count != 1 {
-		what += "s"
-	}
-	return fmt.Sprintf("%d %s", count, what)
+	return fmt.Sprintf("%s with Kafka or ZooKeeper in %s: %s, %s, %s", strs.Count(len(r.Pods), "pod"), strs.Count(len(r.Namespaces), "namespace"),
+		strs.Count(counts[verdict.Error], "error"), strs.Count(counts[verdict.Warning], "warning"), strs.Count(counts[verdict.Info], "info"))
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -141,13 +142,13 @@ func (s *ZoneSpread) Sentence() string {
 	without := strings.Join(s.Zoneless, ", ") + " without a zone"
 	switch {
 	case count == 0:
-		return plural(len(s.Zoneless), "pod") + " without a zone"
+		return strs.Count(len(s.Zoneless), "pod") + " without a zone"
 	case len(s.Zoneless) == 0:
 		without = ""
 	default:
 		without = ", " + without
 	}
-	return fmt.Sprintf("%d in %s (%s)%s", count, plural(len(s.Zones), "zone"), strings.Join(each, ", "), without)
+	return fmt.Sprintf("%d in %s (%s)%s", count, strs.Count(len(s.Zones), "zone"), strings.Join(each, ", "), without)
 }
 
 // ZonesUnknown reports whether no pod has a zone label. The report then prints NoZones instead of a

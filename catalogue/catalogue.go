@@ -53,18 +53,6 @@ var builtIn = sync.OnceValue(func() *Catalogue {
 	return loaded
 })
 
-// readDistribution parses and validates one entry.
-func readDistribution(data []byte) (*Distribution, error) {
-	d := new(Distribution)
-	if err := yaml.Load(data, d, yaml.WithKnownFields()); err != nil {
-		return nil, err
-	}
-	if err := d.prepare(); err != nil {
-		return nil, err
-	}
-	return d, nil
-}
-
 // prepare validates an entry and computes its derived fields.
 func (d *Distribution) prepare() error {
 	var problems entryErrors

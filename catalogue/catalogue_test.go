@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"go.yaml.in/yaml/v4"
 )
 
 func TestTheCatalogueIsSortedAndComplete(t *testing.T) {
@@ -183,4 +185,16 @@ func TestMayBeListenerWithLetterReplacements(t *testing.T) {
 			t.Errorf("%s: %v", test.variable, got)
 		}
 	}
+}
+
+// readDistribution parses and validates one entry.
+func readDistribution(data []byte) (*Distribution, error) {
+	d := new(Distribution)
+	if err := yaml.Load(data, d, yaml.WithKnownFields()); err != nil {
+		return nil, err
+	}
+	if err := d.prepare(); err != nil {
+		return nil, err
+	}
+	return d, nil
 }

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // RowExpression returns a CEL expression over a variable named container. It yields the name of the
@@ -237,9 +239,5 @@ func (i *Image) Asked() string {
 
 // ContainsAny returns a CEL expression that tests whether subject contains any of the texts.
 func ContainsAny(subject string, texts []string) string {
-	conditions := make([]string, len(texts))
-	for i, text := range texts {
-		conditions[i] = subject + ".contains(" + strconv.Quote(text) + ")"
-	}
-	return strings.Join(conditions, " || ")
+	return strs.Join(texts, " || ", func(text string) string { return subject + ".contains(" + strconv.Quote(text) + ")" })
 }

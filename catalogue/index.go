@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Catalogue is an immutable set of entries, indexed so that the cost of recognizing a container
@@ -216,11 +217,7 @@ var stems = []string{"kafka", "zookeeper", "connect", "cruise"}
 
 // Glances returns the prefilters for Words: short substrings, one of which occurs in every word.
 func Glances() []string {
-	var all []string
-	for _, text := range BuiltIn().words {
-		all = append(all, prefilter(text))
-	}
-	return Shortest(all)
+	return Shortest(strs.Of(BuiltIn().words, prefilter))
 }
 
 // prefilter returns a short substring of text, which is cheap to search for in CEL.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -110,11 +111,7 @@ func listDistributions(a *app.App, rows []*catalogue.Distribution) error {
 
 func roles(d *catalogue.Distribution) string {
 	all := d.Product.Roles()
-	names := make([]string, len(all))
-	for i, role := range all {
-		names[i] = string(role)
-	}
-	return strings.Join(names, ",")
+	return strs.Join(all, ",", func(role catalogue.Role) string { return string(role) })
 }
 
 // detectedBy returns the first image of a distribution, or its first command if it matches any

@@ -9,7 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/policies"
@@ -84,10 +86,7 @@ func pages() []page {
 		if rule.Mechanical {
 			fix += " sluice check --fix applies this fix when it is unambiguous."
 		}
-		subjects := make([]string, len(rule.Subjects))
-		for i, subject := range rule.Subjects {
-			subjects[i] = string(subject)
-		}
+		subjects := strs.Of(rule.Subjects, func(subject facts.Subject) string { return string(subject) })
 		all = append(all, page{
 			code: rule.ID, kind: fmt.Sprintf("rule, severity %s, applies to %s", rule.Severity, strings.Join(subjects, ", ")), title: rule.Title,
 			sections: []section{
@@ -119,11 +118,7 @@ func printPage(a *app.App, code string) error {
 	all := pages()
 	at := slices.IndexFunc(all, func(p page) bool { return p.code == code })
 	if at < 0 {
-		codes := make([]string, len(all))
-		for i, p := range all {
-			codes[i] = p.code
-		}
-		return unknown("code", code, codes, "sluice explain")
+		return unknown("code", code, strs.Of(all, func(p page) string { return p.code }), "sluice explain")
 	}
 	found, style := all[at], a.OutputStyle()
 	var text strings.Builder

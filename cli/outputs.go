@@ -17,6 +17,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
 	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -48,11 +49,7 @@ var formats = []format{
 }
 
 func formatNames() []string {
-	names := make([]string, len(formats))
-	for i, format := range formats {
-		names[i] = format.name
-	}
-	return names
+	return strs.Of(formats, func(format format) string { return format.name })
 }
 
 // outputFlag is the value of the repeatable -o flag: FORMAT or FORMAT=FILE.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -126,11 +127,8 @@ func (r *rule) newValueSet(key string, list *document.Node) (set valueSet) {
 	return set
 }
 
-func textsOf(list *document.Node) (texts []string) {
-	for _, item := range list.Items() {
-		texts = append(texts, item.Value)
-	}
-	return texts
+func textsOf(list *document.Node) []string {
+	return strs.Of(list.Items(), func(item *document.Node) string { return item.Value })
 }
 
 // keys returns the namespaces and service accounts to which the rule is limited, or nil if it is not.

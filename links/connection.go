@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/mesh"
@@ -240,15 +239,6 @@ func (c *Connection) record(o outcome) bool {
 func Compare(a, b mesh.Answer) int {
 	order := [...]mesh.Answer{mesh.No, mesh.Unknown, mesh.Yes}
 	return cmp.Compare(slices.Index(order[:], a), slices.Index(order[:], b))
-}
-
-// joinFunc formats each item and joins the results with commas.
-func joinFunc[T any](items []T, format func(T) string) string {
-	all := make([]string, len(items))
-	for i, item := range items {
-		all[i] = format(item)
-	}
-	return strings.Join(all, ", ")
 }
 
 // Unreadable returns the unknown connection for a bootstrap setting whose value cannot be read.

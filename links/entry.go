@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/entrypoint"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -99,7 +101,7 @@ func (in *Ingress) closedLoadBalancer(ctx context.Context, c *Connection, to Add
 	e := same[at]
 	c.assume("no other Service shares the address " + to.Host)
 	return outcome{
-		Hop:     Hop{Answer: mesh.No, Code: verdict.LinkNoPort, Message: "its ports are " + joinFunc(e.Service.Service.Root.At("spec", "ports").Items(), describePort), In: e.In, Node: e.Node},
+		Hop:     Hop{Answer: mesh.No, Code: verdict.LinkNoPort, Message: "its ports are " + strs.Join(e.Service.Service.Root.At("spec", "ports").Items(), ", ", describePort), In: e.In, Node: e.Node},
 		because: fmt.Sprintf("%s has no port %d", e, to.Port), fix: fmt.Sprintf("connect to port %d", e.Port),
 	}
 }
@@ -113,15 +115,15 @@ func (c *Connection) checkAssigned(e *entryPoint, to Address) outcome {
 	case e.Has(to.Host), to.Host == workload.NodeIPHost:
 	case workload.IsLoopback(to.Host):
 		c.assume("the cluster publishes its ports on localhost, as Docker Desktop does")
-	case e.Kind == entrypoint.NodePort && entrypoint.IsIP(to.Host):
+	case e.Kind == entrypoint.NodePort && topology.IsIP(to.Host):
 		c.assume("the IP addresses are those of nodes")
 	case e.Kind == entrypoint.NodePort:
 		c.assume("the hostnames resolve to nodes")
 	case e.Kind == entrypoint.Route:
 		return unknown(fmt.Sprintf("OpenShift assigns the host of %s, which may not be %s; set it in the listener's configuration", e, to.Host), e.In, e.Node)
-	case entrypoint.IsIP(to.Host) && len(e.Hosts) > 0:
+	case topology.IsIP(to.Host) && len(e.Hosts) > 0:
 		return unknown(fmt.Sprintf("%s is %s, which may not resolve to %s; use that name", e, e.Hosts[0], to.Host), e.In, e.Node)
-	case entrypoint.IsIP(to.Host):
+	case topology.IsIP(to.Host):
 		return unknown(fmt.Sprintf("the cluster assigns the address of %s, which may not be %s; set loadBalancerIP, or %s", e, to.Host, askCluster), e.In, e.Node)
 	case len(e.Names) > 0:
 		return unknown(fmt.Sprintf("external-dns names %s %s, and nothing shows that %s resolves to it; use that name, or add this one to the annotation", e, e.Names[0], to.Host), e.In, e.Node)
@@ -250,7 +252,7 @@ func (c *Connection) adaptFailure(ctx context.Context, e *entryPoint) {
 func listSome[T any](items []T, format func(T) string) string {
 	const named = 3
 	if len(items) <= named {
-		return joinFunc(items, format)
+		return strs.Join(items, ", ", format)
 	}
-	return fmt.Sprintf("%s or %d more", joinFunc(items[:named], format), len(items)-named)
+	return fmt.Sprintf("%s or %d more", strs.Join(items[:named], ", ", format), len(items)-named)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/network/netpol"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -215,7 +216,7 @@ func (c *Connection) closedPort(ctx context.Context, port int) outcome {
 		service := services[max(0, slices.IndexFunc(services, func(one mesh.Host) bool { return one.Service.Root.At("spec", "type").Text() == "LoadBalancer" }))]
 		ports := service.Service.Root.At("spec", "ports")
 		result := outcome{
-			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkNoPort, Message: "its ports are " + joinFunc(ports.Items(), describePort), In: service.Service, Node: ports},
+			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkNoPort, Message: "its ports are " + strs.Join(ports.Items(), ", ", describePort), In: service.Service, Node: ports},
 			because: fmt.Sprintf("Service %s of the gateway has no port %d", nameOf(service.Service), port), fix: fmt.Sprintf("add port %d to Service %s", port, nameOf(service.Service)),
 		}
 		if tcpPort(service.Service, port) != nil {

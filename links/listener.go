@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -85,7 +86,7 @@ func (c *Connection) checkUnlisted(to *destination, b *backend, port int) outcom
 		return outcome{
 			Hop: Hop{
 				Answer: mesh.No, Code: verdict.LinkNotListening, In: to.Service.Service, Node: to.servicePort,
-				Message: "it listens on " + joinFunc(b.Ports, func(port ListeningPort) string { return strconv.Itoa(port.Number) }),
+				Message: "it listens on " + strs.Join(b.Ports, ", ", func(port ListeningPort) string { return strconv.Itoa(port.Number) }),
 			},
 			because: fmt.Sprintf("%s does not listen on port %d", b.displayName(), port),
 			fix:     fmt.Sprintf("fix the targetPort of Service %s, or the listeners of %s", to.Service.Name, b.displayName()),

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -94,7 +95,7 @@ func (c *Connection) mapPort(to *destination) outcome {
 	}
 	if to.servicePort == nil {
 		failure := outcome{
-			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkNoPort, Message: "its ports are " + joinFunc(ports.Items(), describePort), In: service, Node: ports},
+			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkNoPort, Message: "its ports are " + strs.Join(ports.Items(), ", ", describePort), In: service, Node: ports},
 			because: fmt.Sprintf("Service %s has no port %d", to.Service.Name, to.Port), fix: fmt.Sprintf("use a port of Service %s, or add port %d to it", to.Service.Name, to.Port),
 		}
 		if IsDatagramPort(service, to.Port) {

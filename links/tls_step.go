@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -345,10 +346,7 @@ func (c *Connection) servicesWith(ctx context.Context, wire Wire, to *Target, se
 
 // joinServices formats Service names as "a, b and c".
 func joinServices(services []mesh.Host) string {
-	names := make([]string, len(services))
-	for i, service := range services {
-		names[i] = service.Name
-	}
+	names := strs.Of(services, func(service mesh.Host) string { return service.Name })
 	if last := len(names) - 1; last > 0 {
 		return strings.Join(names[:last], ", ") + " and " + names[last]
 	}

@@ -2,9 +2,9 @@ package mesh
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Mode is a pod's data plane mode.
@@ -125,9 +125,5 @@ func ambient(pod *document.Node, namespace Answer) Answer {
 
 // JoinModes formats modes as a comma-separated list.
 func JoinModes(modes []Mode) string {
-	names := make([]string, len(modes))
-	for i, mode := range modes {
-		names[i] = string(mode)
-	}
-	return strings.Join(names, ", ")
+	return strs.Join(modes, ", ", func(mode Mode) string { return string(mode) })
 }

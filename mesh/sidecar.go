@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // SidecarName is the name of Istio's proxy container.
@@ -102,10 +103,7 @@ func (s Sidecar) Waits() bool {
 	if s.Kind != ClassicSidecar {
 		return false
 	}
-	var words []string
-	for _, word := range s.Container.At("lifecycle", "postStart", "exec", "command").Items() {
-		words = append(words, word.Text())
-	}
+	words := strs.Of(s.Container.At("lifecycle", "postStart", "exec", "command").Items(), (*document.Node).Text)
 	// The command may also be a shell line, or use the agent's full path.
 	return strings.Contains(strings.Join(words, " "), "pilot-agent wait")
 }

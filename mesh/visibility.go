@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -31,9 +32,6 @@ func Exported(config surroundings.Mesh, object *document.Node, from, to string) 
 	return len(list) == 0 || slices.Contains(list, "*") || slices.Contains(list, to) || from == to && slices.Contains(list, "."), node
 }
 
-func textsOf(list *document.Node) (texts []string) {
-	for _, item := range list.Items() {
-		texts = append(texts, item.Value)
-	}
-	return texts
+func textsOf(list *document.Node) []string {
+	return strs.Of(list.Items(), func(item *document.Node) string { return item.Value })
 }

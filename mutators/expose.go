@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/network/advertise"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -141,11 +142,7 @@ func findUnsettable(process *workload.Process, properties []property) (at script
 
 // describeEntries lists the entries to add, each with its property.
 func describeEntries(lists []workload.List) string {
-	all := make([]string, len(lists))
-	for i, list := range lists {
-		all[i] = list.Entry + " to " + list.Property
-	}
-	return strings.Join(all, ", ")
+	return strs.Join(lists, ", ", func(list workload.List) string { return list.Entry + " to " + list.Property })
 }
 
 // addPodNameEnv adds the variable that holds the pod's name. It goes first, so that other variables

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -25,11 +26,7 @@ func (d *describer) configuration() map[string]workload.Setting {
 			all[identity.AuthorizerProperty] = operated.Setting(kind, kind.Text())
 		}
 		if users := authorization.Get("superUsers"); d.superUsers && len(users.Items()) > 0 {
-			var names []string
-			for _, user := range users.Items() {
-				names = append(names, user.Text())
-			}
-			all[broker.SuperUsersProperty] = operated.Setting(users, strings.Join(names, ";"))
+			all[broker.SuperUsersProperty] = operated.Setting(users, strs.Join(users.Items(), ";", (*document.Node).Text))
 		}
 	}
 	for _, path := range d.common {

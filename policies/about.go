@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/internal/rules/subjects"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -103,10 +104,7 @@ func stablePath(node, root *document.Node, unnamed func(entry *document.Node) st
 
 // digest hashes the content of a node, regardless of the order of its keys and lists.
 func digest(node *document.Node) string {
-	parts := make([]string, len(node.Children))
-	for i, child := range node.Children {
-		parts[i] = child.Key + ":" + digest(child)
-	}
+	parts := strs.Of(node.Children, func(child *document.Node) string { return child.Key + ":" + digest(child) })
 	slices.Sort(parts)
 	sum := sha256.Sum256([]byte(node.Value + "\x00" + strings.Join(parts, "\x00")))
 	return hex.EncodeToString(sum[:6])

@@ -15,6 +15,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/findings"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -115,11 +116,7 @@ func builtInRules() []Rule {
 
 // Names returns the IDs of all rules, sorted.
 func Names() []string {
-	var names []string
-	for _, rule := range builtInRules() {
-		names = append(names, rule.ID)
-	}
-	return names
+	return strs.Of(builtInRules(), func(rule Rule) string { return rule.ID })
 }
 
 // NamesWith returns the IDs of the built-in rules, followed by those of bundles.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -38,19 +39,11 @@ func DescribeDistribution(d *catalogue.Distribution) []string {
 
 // owner describes the operator that manages the pods, and which fields it reconciles.
 func owner(o *catalogue.Owner) string {
-	labels := make([]string, len(o.Labels))
-	for i, label := range o.Labels {
-		labels[i] = code(label)
-	}
-	text := fmt.Sprintf("Managed by %s, detected by the label %s", o.Operator, strings.Join(labels, " or "))
+	text := fmt.Sprintf("Managed by %s, detected by the label %s", o.Operator, strs.Join(o.Labels, " or ", code))
 	if len(o.Compares) == 0 {
 		return text + ". The operator does not reconcile pod fields"
 	}
-	paths := make([]string, len(o.Compares))
-	for i, path := range o.Compares {
-		paths[i] = strings.Join(path, ".")
-	}
-	return text + ". The operator reconciles the values it set in " + codes(paths)
+	return text + ". The operator reconciles the values it set in " + codes(strs.Of(o.Compares, func(path catalogue.FieldPath) string { return strings.Join(path, ".") }))
 }
 
 // example names a harmful service link variable, if the entry has one.
@@ -173,9 +166,5 @@ func code(text string) string { return "`" + text + "`" }
 
 // codes formats texts as a comma-separated list of literals.
 func codes(texts []string) string {
-	quoted := make([]string, len(texts))
-	for i, text := range texts {
-		quoted[i] = code(text)
-	}
-	return strings.Join(quoted, ", ")
+	return strs.Join(texts, ", ", code)
 }

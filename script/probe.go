@@ -8,6 +8,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Pipeline is a shell pipeline, as the words of each command. No command is empty.
@@ -16,11 +17,7 @@ type Pipeline [][]string
 // Needed returns the pipelines that must succeed for an exec probe to succeed. It understands plain
 // commands and single-statement shell scripts. Variable references appear as "$".
 func Needed(exec *document.Node) []Pipeline {
-	var words []string
-	for _, item := range exec.Get("command").Items() {
-		words = append(words, item.Text())
-	}
-	return neededBy(words, maxShells)
+	return neededBy(strs.Of(exec.Get("command").Items(), (*document.Node).Text), maxShells)
 }
 
 // neededBy looks through wrappers and up to depth nested shells.
@@ -103,10 +100,7 @@ func fails(statement *syntax.Stmt) bool {
 
 // callWords returns the words of a simple command, followed by its here-strings.
 func callWords(statement *syntax.Stmt, command *syntax.CallExpr) []string {
-	var words []string
-	for _, argument := range command.Args {
-		words = append(words, plainText(argument.Parts))
-	}
+	words := strs.Of(command.Args, func(argument *syntax.Word) string { return plainText(argument.Parts) })
 	for _, redirect := range statement.Redirs {
 		if redirect.Op == syntax.WordHdoc {
 			words = append(words, plainText(redirect.Word.Parts))
@@ -154,9 +148,5 @@ func wordsFrom(texts []string) []Word {
 }
 
 func textsOf(words []Word) []string {
-	texts := make([]string, len(words))
-	for i, w := range words {
-		texts[i] = w.Text
-	}
-	return texts
+	return strs.Of(words, func(w Word) string { return w.Text })
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Programs that scripts use to assemble config files, grouped by their effect on text. The output
@@ -109,11 +111,7 @@ func (s *script) echo(args []*syntax.Word) {
 	if len(args) == 0 {
 		return
 	}
-	texts := make([]string, len(args))
-	for i, arg := range args {
-		texts[i] = s.marked(arg)
-	}
-	text := strings.ReplaceAll(strings.Join(texts, " "), `\n`, "\n")
+	text := strings.ReplaceAll(strs.Join(args, " ", s.marked), `\n`, "\n")
 	s.put(s.linesOf(text, int(args[0].Pos().Offset()), int(args[len(args)-1].End().Offset())), open)
 }
 

@@ -13,6 +13,8 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
+	"github.com/sluice-dev/sluice/waivers"
 )
 
 // field is an allowed mapping key and the function that parses its value.
@@ -196,11 +198,7 @@ func describeNode(n *yaml.Node) string {
 }
 
 func keys(fields []field) string {
-	names := make([]string, len(fields))
-	for i, f := range fields {
-		names[i] = f.key
-	}
-	return list(names, " and ")
+	return list(strs.Of(fields, func(f field) string { return f.key }), " and ")
 }
 
 // list joins names as in "a, b or c".
@@ -238,5 +236,16 @@ func (r *reader) freeMapping(n *yaml.Node, what string, read func(key, value *ya
 			seen[key.Value] = key.Line
 			read(key, n.Content[i+1])
 		}
+	}
+}
+
+// waivers parses the waivers section.
+func (r *reader) waivers(n *yaml.Node, into *[]waivers.Waiver) {
+	read, wrong := waivers.Read(resolve(n), true, func(rule string) bool {
+		return r.names.Unread || r.names.Rules != nil && slices.Contains(r.names.Rules(), rule)
+	})
+	*into = read
+	for _, problem := range wrong {
+		r.fail(problem.Line, problem.Column, "%v", problem)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // ContextExport is the kind of the first document in an export. Its fields listed and forbidden name
@@ -114,11 +115,7 @@ func isEarlierExport(kind Kind, object *document.Node) bool {
 }
 
 func keysOf(mapping *document.Node) string {
-	var keys []string
-	for _, entry := range mapping.Entries() {
-		keys = append(keys, entry.Key)
-	}
-	return strings.Join(keys, " ")
+	return strs.Join(mapping.Entries(), " ", func(entry *document.Node) string { return entry.Key })
 }
 
 // gaps returns what the export lacks in a scope.

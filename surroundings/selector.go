@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/selection"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // operators maps the operators of matchExpressions.
@@ -26,10 +27,7 @@ func Selects(selector, pod *document.Node) bool {
 		return false
 	}
 	for _, expression := range selector.Get("matchExpressions").Items() {
-		var values []string
-		for _, value := range expression.Get("values").Items() {
-			values = append(values, value.Text())
-		}
+		values := strs.Of(expression.Get("values").Items(), (*document.Node).Text)
 		requirement, err := labels.NewRequirement(expression.Get("key").Text(), operators[expression.Get("operator").Text()], values)
 		if err != nil || !requirement.Matches(set) {
 			return false

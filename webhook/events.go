@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/cache"
 
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -116,7 +117,7 @@ func (e *ownerEvents) record(r *review, eventType, reason, note string) {
 	if owner == nil {
 		return
 	}
-	note = truncate(stripControl(note), maxNote)
+	note = strs.Truncate(stripControl(note), maxNote)
 	key := string(owner.UID) + " " + note
 	if _, known := e.known.Get(key); known || !e.limit.Allow() {
 		return

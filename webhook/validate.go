@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mutators"
 )
@@ -61,7 +62,7 @@ func (a *Admission) validate(ctx context.Context, r *review) (Response, error) {
 const maxIdentityLoss = 560
 
 func identityDenial(result *pipeline.Result) string {
-	return pipeline.IdentityLossRule + ": " + truncate(stripControl(result.IdentityLoss), maxIdentityLoss) +
+	return pipeline.IdentityLossRule + ": " + strs.Truncate(stripControl(result.IdentityLoss), maxIdentityLoss) +
 		". Fix the cause, or override with the annotation " + mutators.AllowIdentityLossAnnotation + `: "true" on the pod template or its namespace. ` +
 		"See https://github.com/sluice-dev/sluice/blob/main/docs/operations.md#protection-against-losing-identity"
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/settings"
@@ -62,5 +63,5 @@ func (a *Admission) settings(_ context.Context, r *review) (Response, error) {
 		}
 		return Allowed(Warned, "the settings refer to an unknown rule").WithWarnings(reported.all()), nil
 	}
-	return Denied(truncate("invalid Sluice settings:\n  "+strings.ReplaceAll(parseErr.Error(), "\n", "\n  "), maxDenial)), nil
+	return Denied(strs.Truncate("invalid Sluice settings:\n  "+strings.ReplaceAll(parseErr.Error(), "\n", "\n  "), maxDenial)), nil
 }

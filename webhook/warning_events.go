@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // The functions in this file record Warning Events about the webhook itself, for cluster
@@ -30,7 +31,7 @@ func warnOnOwnPod(m manager.Manager, options *Options, reason, action, message s
 		return // running outside the cluster
 	}
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: options.Namespace, Name: name}}
-	m.GetEventRecorder("sluice").Eventf(pod, nil, corev1.EventTypeWarning, reason, action, "%s", truncate(stripControl(message), maxNote))
+	m.GetEventRecorder("sluice").Eventf(pod, nil, corev1.EventTypeWarning, reason, action, "%s", strs.Truncate(stripControl(message), maxNote))
 }
 
 // warnOnSettings records an Event on the settings ConfigMap, where kubectl describe shows it.
@@ -53,5 +54,5 @@ func warnOnSettings(ctx context.Context, m manager.Manager, options *Options, me
 		at.UID = written.UID
 	}
 	m.GetEventRecorder("sluice").Eventf(&at, nil, corev1.EventTypeWarning, reason, action, "%s",
-		truncate(stripControl("The settings are invalid and not in use: "+message), maxNote))
+		strs.Truncate(stripControl("The settings are invalid and not in use: "+message), maxNote))
 }

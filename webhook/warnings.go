@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -36,9 +36,9 @@ func (w *warnings) add(code, message, path string) {
 		place = " (" + path + ")"
 	}
 	if len(text)+len(place) > maxWarning {
-		text = truncate(text, max(maxWarning-len(place), maxWarning/2))
+		text = strs.Truncate(text, max(maxWarning-len(place), maxWarning/2))
 	}
-	text = truncate(stripControl(text+place), maxWarning)
+	text = strs.Truncate(stripControl(text+place), maxWarning)
 	if w.more > 0 || w.bytes+len(text) > maxWarnings-overflowReserve {
 		w.more++
 		return
@@ -128,19 +128,6 @@ func findingLocation(object verdict.Object, finding *verdict.Finding) string {
 		return finding.Where()
 	}
 	return finding.Object.String() + ", " + finding.Where()
-}
-
-// truncate shortens text to a maximum number of bytes, ending in "..." if it was cut.
-func truncate(text string, maxBytes int) string {
-	const mark = "..."
-	if len(text) <= maxBytes {
-		return text
-	}
-	end := maxBytes - len(mark)
-	for end > 0 && !utf8.RuneStart(text[end]) {
-		end--
-	}
-	return text[:end] + mark
 }
 
 // stripControl replaces control characters with spaces, because the API server drops warnings that

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -201,17 +202,9 @@ func (d declaration) asMatch(c Recogniser, r *candidate) startMatch {
 }
 
 func roleNames() string {
-	names := make([]string, len(catalogue.Roles()))
-	for i, role := range catalogue.Roles() {
-		names[i] = string(role)
-	}
-	return strings.Join(names, ", ")
+	return strs.Join(catalogue.Roles(), ", ", func(role catalogue.Role) string { return string(role) })
 }
 
 func containerNames(containers []*document.Node) string {
-	names := make([]string, len(containers))
-	for i, container := range containers {
-		names[i] = container.Get("name").Text()
-	}
-	return strings.Join(names, ", ")
+	return strs.Join(containers, ", ", func(container *document.Node) string { return container.Get("name").Text() })
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // evidence identifies a server in any image by a variable that is set together with one of several
@@ -35,11 +36,7 @@ var evidences = []evidence{
 var kafkaEvidence = []string{"PROCESS_ROLES", "CONTROLLER_QUORUM_VOTERS", "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS", "ZOOKEEPER_CONNECT"}
 
 func withPrefix(prefix string, names []string) []string {
-	all := make([]string, len(names))
-	for i, name := range names {
-		all[i] = prefix + name
-	}
-	return all
+	return strs.Of(names, func(name string) string { return prefix + name })
 }
 
 // inferRole infers a container's role from its variables, or from its image name and ports. A pod

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Protocols maps listener names to security protocols, like listener.security.protocol.map. It
@@ -71,11 +72,7 @@ func (p *Protocols) Set(listener, protocol string) {
 
 // String formats the map as a property value.
 func (p *Protocols) String() string {
-	entries := make([]string, len(p.names))
-	for i, name := range p.names {
-		entries[i] = name + ":" + p.Of(name)
-	}
-	return strings.Join(entries, ",")
+	return strs.Join(p.names, ",", func(name string) string { return name + ":" + p.Of(name) })
 }
 
 // SetsForListeners reports whether any per-listener property may be set.

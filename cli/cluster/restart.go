@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/ops/restart"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -139,10 +140,7 @@ func (o *restartOptions) showNamespaces(selection *restart.Selection) error {
 	if !o.all || len(o.connection.Names.Namespaces) > 0 || len(selection.Pods) == 0 {
 		return nil
 	}
-	var namespaces []string
-	for _, pod := range selection.Pods {
-		namespaces = append(namespaces, pod.Namespace)
-	}
+	namespaces := strs.Of(selection.Pods, func(pod types.NamespacedName) string { return pod.Namespace })
 	slices.Sort(namespaces)
 	_, err := fmt.Fprintf(o.Stdout, "--all selects pods in these namespaces: %s (use -n to select fewer)\n", strings.Join(slices.Compact(namespaces), ", "))
 	return err
@@ -284,10 +282,7 @@ func (o *restartOptions) verify(ctx context.Context, selection *restart.Selectio
 }
 
 func (o *restartOptions) conclude(selection *restart.Selection) error {
-	var lines []string
-	for _, skipped := range selection.Skipped {
-		lines = append(lines, o.OutputStyle().Doubt("not restarted:")+" "+skipped)
-	}
+	lines := strs.Of(selection.Skipped, func(skipped string) string { return o.OutputStyle().Doubt("not restarted:") + " " + skipped })
 	for _, workload := range selection.UpToDate {
 		lines = append(lines, workload.String()+" needs no restart. To see how to roll it anyway, pass --all.")
 	}

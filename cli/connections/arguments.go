@@ -3,12 +3,12 @@ package connections
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // question is what the arguments ask. Without a client, it is about all connections.
@@ -24,7 +24,7 @@ func (q *options) parseArguments(arguments []string) (asked question, err error)
 		// A directory may be called like a workload.
 		isClient := i == 0 && (argument == outside || flagged || len(arguments) > 1 && isAddress(arguments[1]))
 		switch {
-		case isManifest(argument) && (exists(argument) || !isClient), argument == app.StandardInput, exists(argument) && (!isClient || isPath(argument)):
+		case isManifest(argument) && (input.Exists(argument) || !isClient), argument == app.StandardInput, input.Exists(argument) && (!isClient || isPath(argument)):
 			q.files = append(q.files, argument)
 		case asked.client == "" && isAddress(argument):
 			return asked, fmt.Errorf("specify the client before the address %s, for example deploy/checkout, or outside", argument)
@@ -57,7 +57,7 @@ func (asked *question) addAddresses(list string) error {
 }
 
 func isAddress(argument string) bool {
-	return strings.Contains(argument, ":") && !strings.HasPrefix(argument, "system:serviceaccount:") && !exists(argument)
+	return strings.Contains(argument, ":") && !strings.HasPrefix(argument, "system:serviceaccount:") && !input.Exists(argument)
 }
 
 func isManifest(argument string) bool {
@@ -67,9 +67,4 @@ func isManifest(argument string) bool {
 // isPath reports whether an argument cannot be the name of a workload.
 func isPath(argument string) bool {
 	return strings.HasPrefix(argument, ".") || filepath.IsAbs(argument) || strings.HasSuffix(argument, "/")
-}
-
-func exists(file string) bool {
-	_, err := os.Stat(file)
-	return err == nil
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/report"
@@ -184,7 +185,7 @@ func (o *applyOptions) reportWithheld(plan *aclsync.Plan) error {
 		}
 	}
 	if harm != nil {
-		o.Warn(fmt.Errorf("withheld %s (%s): %w", report.Count(len(harmful), "ACL"), inventory.Abbreviate(harmful), harm))
+		o.Warn(fmt.Errorf("withheld %s (%s): %w", report.Count(len(harmful), "ACL"), strs.Abbreviate(harmful), harm))
 	}
 	if len(failed) > inventory.MaxReasons {
 		failed = append(failed[:inventory.MaxReasons:inventory.MaxReasons], fmt.Errorf("not added: %d more", len(failed)-inventory.MaxReasons))
@@ -222,11 +223,7 @@ func (o *applyOptions) checkConsent(plan *aclsync.Plan, known bool) error {
 }
 
 func patternList(patterns []access.Pattern) string {
-	names := make([]string, len(patterns))
-	for i, pattern := range patterns {
-		names[i] = pattern.String()
-	}
-	return inventory.Abbreviate(names)
+	return strs.Abbreviate(strs.Of(patterns, access.Pattern.String))
 }
 
 // warnAbout prints what the change in permissions does not show.

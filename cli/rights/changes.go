@@ -6,8 +6,8 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/aclquery"
-	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // changeJSON is one item of the JSON output of who-can --all and acl diff: a group of principals
@@ -89,7 +89,7 @@ func (r *aclOptions) writeMarked(changes []aclusage.Change, asJSON, whole bool) 
 }
 
 func (r *aclOptions) printChange(change aclusage.Change, from aclquery.Addresses, whole bool) error {
-	style, who := r.OutputStyle(), inventory.Abbreviate(change.Principals)
+	style, who := r.OutputStyle(), strs.Abbreviate(change.Principals)
 	if where := from.String(); where != "" {
 		who += ", " + where
 	}
@@ -122,7 +122,7 @@ func permissionRows(one access.Permission, lost []aclusage.Part, whole bool) (ro
 		for i := range but {
 			but[i] = one.But[i].String()
 		}
-		on += ", except " + inventory.Abbreviate(but)
+		on += ", except " + strs.Abbreviate(but)
 	}
 	add := func(mark string, operations access.Operations) {
 		switch {

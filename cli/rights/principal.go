@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/system/aclquery"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
@@ -86,7 +87,7 @@ func (p *principalOptions) run(ctx context.Context, arguments []string) error {
 func (p *principalOptions) split(arguments []string) (files []string, wanted []objectref.Ref) {
 	for _, argument := range arguments {
 		client, err := objectref.Parse(argument, p.Namespace)
-		if err != nil || client.IsBare() || exists(argument) || slices.Contains(app.ManifestExtensions, strings.TrimPrefix(filepath.Ext(argument), ".")) {
+		if err != nil || client.IsBare() || input.Exists(argument) || slices.Contains(app.ManifestExtensions, strings.TrimPrefix(filepath.Ext(argument), ".")) {
 			files = append(files, argument)
 		} else {
 			wanted = append(wanted, client)

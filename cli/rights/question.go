@@ -3,7 +3,6 @@ package rights
 import (
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 )
 
@@ -219,7 +219,7 @@ func (q *questionOptions) completeQuestion(_ *cobra.Command, arguments []string,
 // requestOfArgument interprets the argument of run as a workload, or as a properties file if such a
 // file exists.
 func (q *questionOptions) requestOfArgument(client string) (access.Request, error) {
-	if object, err := objectref.Parse(client, q.Namespace); err == nil && object.IsWorkload() && !exists(client) {
+	if object, err := objectref.Parse(client, q.Namespace); err == nil && object.IsWorkload() && !input.Exists(client) {
 		q.Runs = object
 		return access.Request{}, nil
 	}
@@ -228,12 +228,6 @@ func (q *questionOptions) requestOfArgument(client string) (access.Request, erro
 		return access.Request{}, err
 	}
 	return q.RequestOfFile(client, data)
-}
-
-// exists reports whether a file or directory exists.
-func exists(file string) bool {
-	_, err := os.Stat(file)
-	return err == nil
 }
 
 func (q *questionOptions) addClientFlags(command *cobra.Command) {

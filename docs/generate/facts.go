@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/policies"
 )
 
@@ -20,10 +21,7 @@ func (p pages) addFacts() {
 		page.paragraph("The subject is " + class.Meaning + ".")
 		page.table("fact", "type", "values", "meaning")
 		for _, fact := range class.Definitions() {
-			values := make([]string, len(fact.Values))
-			for i, value := range fact.Values {
-				values[i] = code(strconv.Quote(value))
-			}
+			values := strs.Of(fact.Values, func(value string) string { return code(strconv.Quote(value)) })
 			name := code(fact.Name)
 			if class.ToldByResources(fact.Name) {
 				name += " †"

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // markdown builds a page.
@@ -71,9 +73,5 @@ func code(text string) string { return "`" + text + "`" }
 
 // codes formats texts as a comma-separated list of code spans.
 func codes[T ~string](texts []T) string {
-	quoted := make([]string, len(texts))
-	for i, text := range texts {
-		quoted[i] = code(string(text))
-	}
-	return strings.Join(quoted, ", ")
+	return strs.Join(texts, ", ", func(text T) string { return code(string(text)) })
 }

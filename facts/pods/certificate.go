@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -148,10 +149,7 @@ func (c *certificate) lackingNames() (hosts []string) {
 	if !c.Role.ServesKafka() {
 		return nil
 	}
-	var names []string
-	for _, name := range c.object.Root.At("spec", "dnsNames").Items() {
-		names = append(names, name.Text())
-	}
+	names := strs.Of(c.object.Root.At("spec", "dnsNames").Items(), (*document.Node).Text)
 	if common := c.object.Root.At("spec", "commonName").Text(); len(names) == 0 && common != "" {
 		names = []string{common}
 	}

@@ -2,13 +2,14 @@ package pods
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/model/drift"
 	"github.com/sluice-dev/sluice/internal/rules/readiness"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -108,11 +109,7 @@ func (p *process) missingProbePlace() facts.Place {
 }
 
 func (p *process) unpublishedServices() any {
-	var names []string
-	for _, service := range p.probePlan().Unpublished {
-		names = append(names, service.Root.At("metadata", "name").Text())
-	}
-	return strings.Join(names, ", ")
+	return strs.Join(p.probePlan().Unpublished, ", ", func(service surroundings.Object) string { return service.Root.At("metadata", "name").Text() })
 }
 
 // unpublishedPlace is in the first of the Services. Each pass of check --fix edits one.

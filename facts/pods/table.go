@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Classes are the fact classes that this package computes.
@@ -46,9 +47,5 @@ var processFacts = []facts.Row{
 
 // roleNames returns the values of the fact "subject".
 func roleNames() []string {
-	var names []string
-	for _, role := range catalogue.Roles() {
-		names = append(names, string(role))
-	}
-	return names
+	return strs.Of(catalogue.Roles(), func(role catalogue.Role) string { return string(role) })
 }

@@ -8,6 +8,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // The broker properties that allow more than the ACLs do.
@@ -21,11 +23,7 @@ const (
 // the cluster.
 func (c *Client) Set(ctx context.Context, properties ...string) ([]string, error) {
 	configs, err := c.describe(ctx, properties...)
-	var set []string
-	for _, config := range configs {
-		set = append(set, config.Name)
-	}
-	return set, err
+	return strs.Of(configs, func(config kmsg.DescribeConfigsResponseResourceConfig) string { return config.Name }), err
 }
 
 // Property returns the value of one of Kafka's own properties on the connected broker, or "". It

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/mesh"
@@ -47,10 +48,7 @@ func (c Comparison) Permissions(ctx context.Context) (all []Permissions) {
 	if before.SameACLs(after) {
 		return nil
 	}
-	var names []string
-	for _, cluster := range slices.Concat(before.Clusters, after.Clusters) {
-		names = append(names, cluster.String())
-	}
+	names := strs.Of(slices.Concat(before.Clusters, after.Clusters), (*inventory.Cluster).String)
 	if slices.Sort(names); len(names) == 0 {
 		names = []string{""}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/script"
 )
 
@@ -129,10 +130,7 @@ func (p *podReader) findIndirectCalls(container *document.Node, trace *script.Tr
 		if isTool(program) || len(call.Words) > 1 && onlyReads(call.Words) || slices.Contains([]string{"which", "type", "whereis"}, program) {
 			continue
 		}
-		texts := make([]string, len(call.Words))
-		for i, word := range call.Words {
-			texts[i] = word.Text
-		}
+		texts := strs.Of(call.Words, func(word script.Word) string { return word.Text })
 		line := strings.Join(texts, " ")
 		if container.Get("command") == nil && call.Source == nil { // the arguments go to the image's entrypoint
 			line = path.Base(strings.Split(container.Get("image").Text(), ":")[0]) + " " + line

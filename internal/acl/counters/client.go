@@ -18,11 +18,12 @@ import (
 	"regexp"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/prometheus/client_golang/api"
 	v1 "github.com/prometheus/client_golang/api/prometheus/v1"
 	"github.com/prometheus/common/model"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 const (
@@ -190,15 +191,5 @@ func (c *Client) explain(err error) error {
 			text = strings.ReplaceAll(text, secret, "***")
 		}
 	}
-	return fmt.Errorf("cannot query Prometheus at %s: %.300s%s", c.address, printable(text), advice)
-}
-
-// printable removes the characters with which a server's text could control a terminal.
-func printable(text string) string {
-	return strings.Map(func(letter rune) rune {
-		if !unicode.IsPrint(letter) {
-			return unicode.ReplacementChar
-		}
-		return letter
-	}, text)
+	return fmt.Errorf("cannot query Prometheus at %s: %.300s%s", c.address, strs.Printable(text, '\uFFFD'), advice)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/prometheus/common/model"
 
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // reading is the state of one Read. After an error, queries return nothing.
@@ -52,7 +53,7 @@ func (c *Client) Read(ctx context.Context, cluster Cluster) (*aclusage.Traffic, 
 		traffic.ZooKeeper = len(r.vector(ctx, `count(last_over_time($kraft[$since]))`)) == 0
 		r.addRequests(ctx, l, traffic)
 	}
-	traffic.Gap = printable(traffic.Gap)
+	traffic.Gap = strs.Printable(traffic.Gap, '\uFFFD')
 	return traffic, r.err
 }
 
@@ -155,7 +156,7 @@ var requestLabels = []string{"user", "client_namespace", "client_account", "requ
 // requestOf reads a counter's labels. The topic stays percent-encoded, which changes no legal name.
 func requestOf(labels model.Metric) aclusage.Request {
 	label := func(name model.LabelName) string { return string(cmp.Or(labels[displaced+name], labels[name])) }
-	request := aclusage.Request{API: printable(label("request")), Topic: printable(label("resource_name")), Denied: label("answer") == "denied"}
+	request := aclusage.Request{API: strs.Printable(label("request"), '\uFFFD'), Topic: strs.Printable(label("resource_name"), '\uFFFD'), Denied: label("answer") == "denied"}
 	// The counter that all further clients share has no user of its own, so any is the target's.
 	shared := request.API == aclusage.Overflow && label("client_account") == aclusage.Overflow
 	if name, err := url.PathUnescape(label("user")); err == nil && name != "" && !shared {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -124,7 +125,7 @@ func (g *Graph) addSource(cluster *Cluster) {
 }
 
 func newGroup(cluster *Cluster, users users, namespace string, clients []Client) Group {
-	group := Group{Namespace: namespace, Title: count(len(clients), "client") + " of " + cmp.Or(cluster.Name, "other addresses"), Topics: "Topics"}
+	group := Group{Namespace: namespace, Title: strs.Count(len(clients), "client") + " of " + cmp.Or(cluster.Name, "other addresses"), Topics: "Topics"}
 	if cluster.ACLs == declared {
 		group.Topics = "Topics, as declared"
 	}
@@ -147,13 +148,6 @@ func newGroup(cluster *Cluster, users users, namespace string, clients []Client)
 		group.Panels = append(group.Panels, layOut(cluster, part, func(topics Topics) string { return users.others(topics, namespace) }))
 	}
 	return group
-}
-
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
 }
 
 func (c *Client) urgency() int {
@@ -242,7 +236,7 @@ func (u users) others(topics Topics, namespace string) string {
 		delete(namespaces, namespace)
 		names := strings.Join(slices.Sorted(maps.Keys(namespaces)), ", ")
 		if len(namespaces) > 2 {
-			names = count(len(namespaces), "namespace")
+			names = strs.Count(len(namespaces), "namespace")
 		}
 		if names != "" {
 			parts = append(parts, []string{"writers: ", "readers: "}[i]+names)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -176,12 +177,7 @@ func readObject(doc *document.Document, root *document.Node, namespace string) O
 	return object
 }
 
-func textsOf(list *document.Node) (texts []string) {
-	for _, item := range list.Items() {
-		texts = append(texts, item.Text())
-	}
-	return texts
-}
+func textsOf(list *document.Node) []string { return strs.Of(list.Items(), (*document.Node).Text) }
 
 // resemblesGroup reports whether an API group was meant to be Sluice's, as in kafka.sluice.dev/v1 or
 // kafka.sluice.io.

@@ -10,6 +10,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 var (
@@ -53,7 +54,7 @@ func (l *Learner) suggestPrefixes(acls []access.Binding) {
 	for _, key := range keys[:min(len(keys), maxNotes)] {
 		// Quote fails only for control characters, which no decision has.
 		flag, _ := syntax.Quote(key.Resource.Word()+":"+key.Name, syntax.LangPOSIX)
-		l.note(false, "%s uses names that look generated (%s %s); to cover future ones, pass --prefix %s", key.Principal, key.Resource.Word(), abbreviate(series[key]), flag)
+		l.note(false, "%s uses names that look generated (%s %s); to cover future ones, pass --prefix %s", key.Principal, key.Resource.Word(), strs.Abbreviate(series[key]), flag)
 	}
 	if len(keys) > maxNotes {
 		l.note(false, "%d more series of names look generated; they are listed once these have a prefix", len(keys)-maxNotes)

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Note tells the user what was left out or needs a review.
@@ -66,7 +66,7 @@ func (l *Learner) noteSkipped() {
 	for why, reason := range reasons {
 		names := slices.DeleteFunc(slices.Sorted(maps.Keys(l.skipped)), func(name string) bool { return l.skipped[name] != skip(why) })
 		if len(names) > 0 {
-			l.note(false, "skipped %s: %s", abbreviate(names), reason)
+			l.note(false, "skipped %s: %s", strs.Abbreviate(names), reason)
 		}
 	}
 }
@@ -104,7 +104,7 @@ func (l *Learner) resolveShortcuts() {
 		{access.Describe, Note{"%s listed all groups, and will see only those that it may describe", false}},
 	} {
 		if names := open[kind.operation]; len(names) > 0 {
-			l.note(kind.Incomplete, kind.Text, abbreviate(names))
+			l.note(kind.Incomplete, kind.Text, strs.Abbreviate(names))
 		}
 	}
 }
@@ -155,10 +155,10 @@ func (l *Learner) noteHalfConsumers(acls []access.Binding) {
 		}
 	}
 	if noGroup != nil {
-		l.note(false, "%s read topics without a group; if it has one, restart it while you log, and include all brokers' logs", abbreviate(noGroup))
+		l.note(false, "%s read topics without a group; if it has one, restart it while you log, and include all brokers' logs", strs.Abbreviate(noGroup))
 	}
 	if noTopic != nil {
-		l.note(false, "%s joined a group but read no topic; include all brokers' logs, and a time when it has partitions", abbreviate(noTopic))
+		l.note(false, "%s joined a group but read no topic; include all brokers' logs, and a time when it has partitions", strs.Abbreviate(noTopic))
 	}
 }
 
@@ -180,18 +180,9 @@ func (l *Learner) noteMissing(index *access.Index, seen *set, format string) {
 	}
 	principals := slices.Sorted(maps.Keys(missing))
 	for _, principal := range principals[:min(len(principals), maxNotes)] {
-		l.note(false, format, principal, abbreviate(missing[principal]))
+		l.note(false, format, principal, strs.Abbreviate(missing[principal]))
 	}
 	if len(principals) > maxNotes {
-		l.note(false, "the same applies to %s", abbreviate(principals[maxNotes:]))
+		l.note(false, "the same applies to %s", strs.Abbreviate(principals[maxNotes:]))
 	}
-}
-
-// abbreviate joins names, replacing the excess with a count.
-func abbreviate(names []string) string {
-	const shown = 5
-	if len(names) <= shown {
-		return strings.Join(names, ", ")
-	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:shown], ", "), len(names)-shown)
 }

@@ -3,7 +3,6 @@ package rbacsync
 import (
 	"context"
 	"fmt"
-	"strings"
 	"sync"
 	"time"
 
@@ -19,6 +18,7 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 const (
@@ -95,7 +95,7 @@ func (w *eventWriter) Start(ctx context.Context) error {
 func (w *eventWriter) create(ctx context.Context, key *eventKey, n notice) bool {
 	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
 	defer cancel()
-	note := shorten(fmt.Sprintf("Kafka cluster %s: %s", key.kafka, n.note))
+	note := strs.Truncate(fmt.Sprintf("Kafka cluster %s: %s", key.kafka, n.note), maxNote)
 	event := &eventsv1.Event{
 		// The name of a RoleBinding need not be valid in an Event's.
 		ObjectMeta: metav1.ObjectMeta{Namespace: key.regarding.Namespace, Name: fmt.Sprintf("sluice-rbac-sync.%x", time.Now().UnixNano())},
@@ -110,11 +110,4 @@ func (w *eventWriter) create(ctx context.Context, key *eventKey, n notice) bool 
 		w.options.Logger.Warn("cannot create an Event", "object", key.regarding.Namespace+"/"+key.regarding.Name, "reason", n.reason, "error", err)
 	}
 	return err == nil || apierrors.IsForbidden(err) || apierrors.IsNotFound(err) || apierrors.IsInvalid(err)
-}
-
-func shorten(note string) string {
-	if len(note) > maxNote {
-		return strings.ToValidUTF8(note[:maxNote-len("...")], "") + "..."
-	}
-	return note
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Event reasons, in addition to those of kafkaroles.
@@ -249,10 +250,7 @@ func describe(acls []access.Binding) string {
 	if len(acls) == 1 {
 		return "its ACL: " + acls[0].String()
 	}
-	var texts []string
-	for _, b := range acls[:min(len(acls), maxDescribed)] {
-		texts = append(texts, b.String())
-	}
+	texts := strs.Of(acls[:min(len(acls), maxDescribed)], access.Binding.String)
 	if len(acls) > maxDescribed {
 		texts = append(texts, "...")
 	}

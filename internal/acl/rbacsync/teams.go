@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/acl/teamstatus"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // This file divides the result of a round among the namespaces.
@@ -175,7 +176,7 @@ func bindingStatus(outcome *kafkaroles.Outcome, effects []notice) teamstatus.Bin
 	var applied, pending, requested bool
 	for _, problem := range outcome.Problems {
 		requested, b.Failed = requested || problem.IsRequest(), b.Failed || !problem.IsRequest() && !problem.IsHarmless()
-		b.Reasons = append(b.Reasons, teamstatus.Reason{Code: string(problem.Reason), Message: shorten(problem.Err.Error())})
+		b.Reasons = append(b.Reasons, teamstatus.Reason{Code: string(problem.Reason), Message: strs.Truncate(problem.Err.Error(), maxNote)})
 	}
 	for _, n := range effects {
 		switch n.reason {
@@ -193,7 +194,7 @@ func bindingStatus(outcome *kafkaroles.Outcome, effects []notice) teamstatus.Bin
 		default:
 			b.Failed = true
 		}
-		b.Reasons = append(b.Reasons, teamstatus.Reason{Code: n.reason, Message: shorten(n.note)})
+		b.Reasons = append(b.Reasons, teamstatus.Reason{Code: n.reason, Message: strs.Truncate(n.note, maxNote)})
 	}
 	switch {
 	case pending:

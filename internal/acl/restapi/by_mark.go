@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // byMark compiles CurrentFormat. The rule of a principal denies a request unless one of its marks is listed.
@@ -109,11 +110,7 @@ func (c *byMark) own(principal string) []Rule {
 }
 
 func (c *byMark) shared(clients source) []Rule {
-	var spelledOut []string
-	for _, p := range c.grants.withSlashes() {
-		spelledOut = append(spelledOut, valueOf(p))
-	}
-	return []Rule{c.when(clients, condition{Key: keyOf(slashMark), Values: []string{"/*"}, NotValues: sorted(spelledOut)})}
+	return []Rule{c.when(clients, condition{Key: keyOf(slashMark), Values: []string{"/*"}, NotValues: sorted(strs.Of(c.grants.withSlashes(), valueOf))})}
 }
 
 func (c *byMark) when(clients source, conditions ...condition) Rule {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // The script of 0.3 marks ambiguous paths with a header, and its policy denies them. A client that sets it
@@ -103,11 +105,7 @@ func (a *API) Script() string {
 }
 
 func luaList(words []string) string {
-	quoted := make([]string, len(words))
-	for i, word := range words {
-		quoted[i] = strconv.Quote(word)
-	}
-	return "{" + strings.Join(quoted, ", ") + "}"
+	return "{" + strs.Join(words, ", ", strconv.Quote) + "}"
 }
 
 // WorksWith reports whether a policy for the API can rely on a script.

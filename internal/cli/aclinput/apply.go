@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
@@ -34,7 +35,7 @@ func (r *Reader) checkWanted(wanted *inventory.Set, allowEmpty bool) error {
 		return errors.New("nothing was changed, because the files may not declare what you expect; resolve the warnings above")
 	case len(outside) > 0:
 		return fmt.Errorf("nothing was changed, because no Flux Kustomization, Application or overlay deploys the ACLs in %s; to apply them, name each as an argument too, or else skip it with --exclude",
-			inventory.Abbreviate(outside))
+			strs.Abbreviate(outside))
 	case len(wanted.Bindings) == 0 && !allowEmpty:
 		return errors.New("nothing was changed, because the files have no ACLs; if that is intended, pass --allow-empty")
 	}

@@ -1,5 +1,7 @@
 package app
 
+import "github.com/sluice-dev/sluice/internal/kube/objectref"
+
 // Reviewed is an alias of [ReviewedInput].
 //
 // Deprecated: Use [ReviewedInput].
@@ -26,3 +28,6 @@ func (a *App) Unrendered(inputs []*Input) string {
 	}
 	return ""
 }
+
+// Kind normalizes a kubectl-style kind (any case, plural or short name) to its lowercase singular.
+func Kind(text string) string { return objectref.Kind(text) }

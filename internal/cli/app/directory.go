@@ -18,6 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
 	"github.com/sluice-dev/sluice/internal/repository/discovery"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // ManifestExtensions lists the file extensions that are read from a directory.
@@ -223,11 +224,7 @@ func (p *patterns) Set(text string) error {
 }
 
 func (p *patterns) String() string {
-	texts := make([]string, len(*p))
-	for i, one := range *p {
-		texts[i] = one.String()
-	}
-	return strings.Join(texts, ",")
+	return strs.Join(*p, ",", (*glob.Pattern).String)
 }
 
 func (p *patterns) Type() string { return "glob" }

@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/repository/discovery"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // EnvironmentFlags adds --env and --local-copy to a command that renders what its input deploys.
@@ -92,11 +93,8 @@ func (a *App) Environments(ctx context.Context, inputs []*Input) ([]*Environment
 }
 
 // NamesOf returns the names of environments.
-func NamesOf(all []*Environment) (names []string) {
-	for _, e := range all {
-		names = append(names, e.Name)
-	}
-	return names
+func NamesOf(all []*Environment) []string {
+	return strs.Of(all, func(e *Environment) string { return e.Name })
 }
 
 func (a *App) discover(ctx context.Context, inputs []*Input, contents map[string][]byte) ([]*discovery.Environment, map[inputKey]*Input) {

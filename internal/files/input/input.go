@@ -95,3 +95,9 @@ func IsWithin(path, other string) bool {
 	below, err := filepath.Rel(other, path)
 	return err == nil && filepath.IsLocal(below)
 }
+
+// Exists reports whether a file or directory exists.
+func Exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -123,10 +124,7 @@ func (i Item) Key() string {
 
 // Encode returns the distinct items in a fixed order.
 func Encode(items []Item) verdict.About {
-	keys := make([]string, len(items))
-	for i, item := range items {
-		keys[i] = item.Key()
-	}
+	keys := strs.Of(items, func(item Item) string { return item.Key() })
 	slices.Sort(keys)
 	return verdict.About("[" + strings.Join(slices.Compact(keys), ",") + "]")
 }

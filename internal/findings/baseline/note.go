@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/internal/findings/about"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -19,10 +20,7 @@ func (m Match) Note() string {
 	if len(m.Added) == 0 {
 		return ""
 	}
-	var names []string
-	for _, item := range m.Added {
-		names = append(names, describe(item))
-	}
+	names := strs.Of(m.Added, describe)
 	slices.Sort(names)
 	if names = slices.Compact(names); len(names) > maxNoted {
 		names = append(names[:maxNoted], fmt.Sprintf("and %d more", len(names)-maxNoted))
@@ -35,9 +33,5 @@ func describe(item about.Item) string {
 		client := verdict.Object{Kind: item[about.ClientKind], Namespace: item[about.ClientNamespace], Name: item[about.Client]}
 		return strings.TrimSpace(client.String()) + " to " + item["target"]
 	}
-	var parts []string
-	for _, key := range slices.Sorted(maps.Keys(item)) {
-		parts = append(parts, key+"="+item[key])
-	}
-	return strings.Join(parts, ", ")
+	return strs.Join(slices.Sorted(maps.Keys(item)), ", ", func(key string) string { return key + "=" + item[key] })
 }

@@ -4,14 +4,15 @@ package unread
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
-	"unicode"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Item is an input that was not read, or a question that was not decided.
@@ -35,21 +36,11 @@ func At(at document.Position, message, remedy string, scope Scope) Item {
 }
 
 // Text returns the item without its position.
-func (i *Item) Text() string { return printable(i.Message + "; " + i.Remedy) }
+func (i *Item) Text() string { return strs.Printable(i.Message+"; "+i.Remedy, '?') }
 
 // String returns the item as one line.
 func (i *Item) String() string {
-	return printable(document.Position{File: i.File, Line: i.Line}.String()) + ": " + i.Text()
-}
-
-// printable replaces line breaks and escape codes, since an item quotes names from the input.
-func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return '?'
-	}, text)
+	return strs.Printable(document.Position{File: i.File, Line: i.Line}.String(), '?') + ": " + i.Text()
 }
 
 // List collects the items of a run. Add is safe for concurrent use.
@@ -165,7 +156,7 @@ func Lines(items []Item, limit int) (lines []string) {
 		} else if names != nil {
 			line += " (in " + strings.Join(slices.Sorted(slices.Values(names)), ", ") + ")"
 		}
-		lines = append(lines, printable(line))
+		lines = append(lines, strs.Printable(line, '?'))
 	}
 	if more := len(items) - limit; more > 0 {
 		lines = append(lines, strconv.Itoa(more)+" more, which sluice environments and sluice check -o json list")
@@ -182,4 +173,16 @@ func Section(lines []string) string {
 		return ""
 	}
 	return Heading + ":\n  " + strings.Join(lines, "\n  ") + "\n"
+}
+
+// OfRepeated returns an item for a document with a top-level key twice. That is what two objects without a
+// separator look like, of which only the last would be read.
+func OfRepeated(doc *document.Document, namespace string) (item Item, ok bool) {
+	for _, err := range doc.Repeated {
+		if repeated, isSyntax := errors.AsType[*document.SyntaxError](err); isSyntax && repeated.Position.Column == 1 {
+			scope := OfText(doc.File.Data[doc.Start:doc.End], namespace)
+			return At(repeated.Position, repeated.Message+", so the first one was not read", "separate the objects with ---, or remove one of the keys", scope), true
+		}
+	}
+	return Item{}, false
 }

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -179,10 +180,7 @@ func Select[T any](r Ref, preferred string, all []T, names func(T) []verdict.Obj
 
 // Unique returns an error that lists the objects if they differ.
 func (r Ref) Unique(matches []verdict.Object) error {
-	names := make([]string, len(matches))
-	for i, object := range matches {
-		names[i] = object.String()
-	}
+	names := strs.Of(matches, verdict.Object.String)
 	slices.Sort(names)
 	if names = slices.Compact(names); len(names) > 1 {
 		return fmt.Errorf("%s is ambiguous: it matches %s; use KIND/NAME and --namespace", r, strings.Join(names, " or "))

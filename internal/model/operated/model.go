@@ -222,3 +222,10 @@ func StrictTargets(ctx context.Context, m Model, state surroundings.Surroundings
 		return known != surroundings.Found || peer.Mode != "STRICT"
 	})
 }
+
+// Requests holds what a command asks the mutators to write to a resource. They are no settings, so that
+// the webhook can never be asked for them.
+type Requests struct {
+	// SuperUsers lists service accounts as NAMESPACE/NAME.
+	SuperUsers []string
+}

@@ -131,3 +131,9 @@ func (podsOnly) Describe(context.Context, surroundings.Object, string, surroundi
 func (podsOnly) UserOperator(context.Context, *document.Node, string, surroundings.Surroundings) *strimzi.UserOperator {
 	return nil
 }
+
+// confluent is Confluent for Kubernetes.
+type confluent struct{ podsOnly }
+
+// pravega is Pravega's ZooKeeper operator.
+type pravega struct{ podsOnly }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -57,11 +58,7 @@ func RollPods(pods []*workload.Workload, every bool, read Lookup) []string {
 	owner := workload.OwnerOf(pods[0].Root)
 	switch {
 	case owner.Kind == podSet && !every:
-		var names []string
-		for _, pod := range pods {
-			names = append(names, pod.Object.Name)
-		}
-		return []string{kubectl(owner, "annotate --overwrite pod "+strings.Join(names, " ")+" "+strimziRoll)}
+		return []string{kubectl(owner, "annotate --overwrite pod "+strs.Join(pods, " ", func(pod *workload.Workload) string { return pod.Object.Name })+" "+strimziRoll)}
 	case owner.Kind == kafkaCluster:
 		if commands := taintBrokers(owner, pods, read); commands != nil {
 			return commands

@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/workload"
@@ -105,10 +106,7 @@ func Authenticates(kafka, listener *document.Node) mesh.Answer {
 
 // ListenerNames formats listeners for a message, as in "listeners plain, guests".
 func ListenerNames(listeners []*document.Node) string {
-	names := make([]string, len(listeners))
-	for i, listener := range listeners {
-		names[i] = listener.Get("name").Text()
-	}
+	names := strs.Of(listeners, func(listener *document.Node) string { return listener.Get("name").Text() })
 	if len(names) == 1 {
 		return "listener " + names[0]
 	}

@@ -96,7 +96,7 @@ func (m *member) same(other *member) mesh.Answer {
 		return m.targets[0].same(other.targets[0])
 	case m.host == other.host:
 		return mesh.Yes
-	case isIP(m.host) && isIP(other.host):
+	case IsIP(m.host) && IsIP(other.host):
 		return mesh.No
 	default:
 		return mesh.Unknown // only DNS knows
@@ -113,7 +113,8 @@ func (m *member) mayMean(named target) bool {
 	return false
 }
 
-func isIP(host string) bool {
+// IsIP reports whether a host is an IP address.
+func IsIP(host string) bool {
 	_, err := netip.ParseAddr(host)
 	return err == nil
 }

@@ -4,12 +4,12 @@ package entrypoint
 
 import (
 	"cmp"
-	"net/netip"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -152,9 +152,9 @@ func (p *Point) MayHave(host string) bool {
 	case p.Has(host), p.Kind == NodePort:
 		return true
 	case p.RoutesByName():
-		return len(p.Hosts) == 0 && !IsIP(host)
+		return len(p.Hosts) == 0 && !topology.IsIP(host)
 	default:
-		return !IsIP(host) || !slices.ContainsFunc(p.Hosts, IsIP)
+		return !topology.IsIP(host) || !slices.ContainsFunc(p.Hosts, topology.IsIP)
 	}
 }
 
@@ -165,12 +165,6 @@ func (p *Point) MayListenOn(port int) bool {
 
 // IsNodePort reports whether a port is in Kubernetes' default range for node ports.
 func IsNodePort(port int) bool { return port >= 30000 && port <= 32767 }
-
-// IsIP reports whether a host is an IP address.
-func IsIP(host string) bool {
-	_, err := netip.ParseAddr(host)
-	return err == nil
-}
 
 // SameHost compares two hosts as DNS does.
 func SameHost(a, b string) bool {

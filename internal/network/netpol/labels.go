@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -32,11 +33,8 @@ func (l Labels) Match(selector *document.Node) mesh.Answer {
 	return answer
 }
 
-func valuesOf(expression *document.Node) (values []string) {
-	for _, value := range expression.Get("values").Items() {
-		values = append(values, value.Value)
-	}
-	return values
+func valuesOf(expression *document.Node) []string {
+	return strs.Of(expression.Get("values").Items(), func(value *document.Node) string { return value.Value })
 }
 
 // meets evaluates one requirement of a selector.

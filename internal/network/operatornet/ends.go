@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -92,11 +93,7 @@ func Replicas(m operated.Model, g *operated.Group, running []workload.Replica) (
 // Client returns Connect, MirrorMaker 2 or the bridge as a client of the clusters that its resource names.
 func Client(ctx context.Context, resource surroundings.Object, end *links.End, state surroundings.Surroundings) *links.Client {
 	upstreams := strimzi.Upstreams(resource.Root)
-	servers := make([]string, len(upstreams))
-	for i, upstream := range upstreams {
-		servers[i] = upstream.Bootstrap
-	}
-	client := links.NewAsking(ctx, end, strings.Join(servers, ","), state)
+	client := links.NewAsking(ctx, end, strs.Join(upstreams, ",", func(upstream strimzi.Upstream) string { return upstream.Bootstrap }), state)
 	client.Secrets = map[string]bool{}
 	for _, config := range strimzi.ConnectorConfigs(resource.Root) {
 		client.ReadProperties(ctx, resource, config, state)

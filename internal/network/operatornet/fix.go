@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/model/operated"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -23,11 +24,7 @@ func Fix(ctx context.Context, m operated.Model, c *links.Connection, failed *lin
 	if operated.AnyUnguarded(m, ports) && needsMTLS(c, failed) {
 		return KeepClosed(m, "make "+c.From.Object.Name+" use Istio mTLS: run it in the nodes' mode, and remove what makes its traffic bypass the proxies or disables mTLS")
 	}
-	var labels []string
-	for _, key := range m.Common().Terms.SelectBy {
-		labels = append(labels, key+"="+c.Server.Pod.At("metadata", "labels", key).Text())
-	}
-	list, selector := PortList(ports), strings.Join(labels, ",")
+	list, selector := PortList(ports), strs.Join(m.Common().Terms.SelectBy, ",", func(key string) string { return key + "=" + c.Server.Pod.At("metadata", "labels", key).Text() })
 	policy := workload.Identify(failed.In.Root).Name
 	domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(c.From.Pod), state)
 	source := "the principal " + domain + "/" + c.From.Account()
@@ -82,10 +79,7 @@ func KeepClosed(m operated.Model, fix string) string {
 
 // PortList formats ports as in "ports 8443, 9090 and 9091".
 func PortList(ports []int) string {
-	var names []string
-	for _, port := range slices.Compact(slices.Sorted(slices.Values(ports))) {
-		names = append(names, strconv.Itoa(port))
-	}
+	names := strs.Of(slices.Compact(slices.Sorted(slices.Values(ports))), strconv.Itoa)
 	if last := len(names) - 1; last > 0 {
 		return "ports " + strings.Join(names[:last], ", ") + " and " + names[last]
 	}

@@ -5,7 +5,8 @@ import (
 	"encoding/json"
 	"errors"
 	"strings"
-	"unicode"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // format is the version of Report. The CLI and the image may come from different releases.
@@ -107,10 +108,5 @@ func Printable(text string) string {
 	if len(text) > maxText {
 		text = text[:maxText] + "..."
 	}
-	return strings.Map(func(c rune) rune {
-		if unicode.IsPrint(c) {
-			return c
-		}
-		return '?'
-	}, strings.Join(strings.Fields(text), " "))
+	return strs.Printable(strings.Join(strings.Fields(text), " "), '?')
 }

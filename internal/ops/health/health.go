@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -124,18 +124,9 @@ func (c *checker) checkMode() {
 
 // add records a problem. Its text may come from Kafka or from a Role, so it is reduced to one printable line.
 func (c *checker) add(code verdict.Code, severity verdict.Severity, format string, arguments ...any) {
-	c.Problems = append(c.Problems, Problem{code, severity, printable(fmt.Sprintf(format, arguments...))})
+	c.Problems = append(c.Problems, Problem{code, severity, strs.Printable(fmt.Sprintf(format, arguments...), ' ')})
 }
 
 func (c *checker) unread(code verdict.Code, subject, permission string, err error) {
 	c.add(code, verdict.Info, "%s is unknown; it needs permission to %s (%v)", subject, permission, err)
-}
-
-func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) {
-			return ' '
-		}
-		return r
-	}, text)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -65,10 +66,7 @@ func (c *checker) checkClusters(ctx context.Context, r *controller, status *rbac
 			c.checkDifference(entry, status.Shadow)
 		}
 	}
-	var silent []string
-	for _, cluster := range configured {
-		silent = append(silent, "Kafka cluster "+cluster.Name)
-	}
+	silent := strs.Of(configured, func(cluster rolesconfig.Cluster) string { return "Kafka cluster " + cluster.Name })
 	if len(status.Clusters)+len(silent) == 0 {
 		silent = []string{"any Kafka cluster"}
 	}
@@ -112,7 +110,7 @@ func (c *checker) checkDifference(entry *rbacstatus.Entry, shadow bool) {
 		parts = append(parts, fmt.Sprintf("%d waiting to be changed", entry.Pending))
 	}
 	if len(parts) == 1 {
-		c.Working = append(c.Working, printable(fmt.Sprintf("the ACLs of Kafka cluster %s match the Roles (%s, checked %s ago)", entry.Name, parts[0], c.age(entry.LastRound))))
+		c.Working = append(c.Working, strs.Printable(fmt.Sprintf("the ACLs of Kafka cluster %s match the Roles (%s, checked %s ago)", entry.Name, parts[0], c.age(entry.LastRound)), ' '))
 		return
 	}
 	c.add(ACLsDiffer, severity, "the ACLs of Kafka cluster %s differ from the Roles: %s", entry.Name, strings.Join(parts, ", "))

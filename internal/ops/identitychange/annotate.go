@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -15,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mutators"
 )
 
@@ -56,11 +56,7 @@ func (c *cluster) place() string {
 	if !c.onTemplates() {
 		return "namespace " + c.Namespace
 	}
-	names := make([]string, len(c.pools))
-	for i, p := range c.pools {
-		names[i] = p.set.Name
-	}
-	return "the pod template of StatefulSet " + strings.Join(names, " and ")
+	return "the pod template of StatefulSet " + strs.Join(c.pools, " and ", func(p *pool) string { return p.set.Name })
 }
 
 // request writes the annotations of a phase. It restarts no pod.

@@ -24,6 +24,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/settings"
@@ -235,11 +236,7 @@ func (c *cluster) pods(wanted func(*pool, node) bool) (names []types.NamespacedN
 func everyPod(*pool, node) bool { return true }
 
 func podNames(pods []types.NamespacedName) string {
-	names := make([]string, len(pods))
-	for i, pod := range pods {
-		names[i] = pod.Name
-	}
-	return strings.Join(names, ", ")
+	return strs.Join(pods, ", ", func(pod types.NamespacedName) string { return pod.Name })
 }
 
 // OperatorError explains how to change mesh identity on an operator's pods.

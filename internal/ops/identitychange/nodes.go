@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -73,11 +74,7 @@ func (c *cluster) headerDoubt(ctx context.Context, w *workload.Workload) *proxyh
 }
 
 func joinPorts(ports []int) string {
-	texts := make([]string, len(ports))
-	for i, port := range ports {
-		texts[i] = strconv.Itoa(port)
-	}
-	return strings.Join(texts, ", ")
+	return strs.Join(ports, ", ", strconv.Itoa)
 }
 
 // checkSuperUsers fails if the pools would deny each other.

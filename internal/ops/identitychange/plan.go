@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/ops/restart"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Plan is the outcome of a preflight, which changes nothing.
@@ -49,10 +50,7 @@ func (p *Plan) Changes() bool { return len(p.steps) > 0 }
 func (p *Plan) Write(to io.Writer) error {
 	var out strings.Builder
 	fmt.Fprintf(&out, "Preflight for Kafka cluster %s\n", p.Target)
-	var templates []string
-	for _, rollout := range p.Templates.Rollouts {
-		templates = append(templates, rollout.String())
-	}
+	templates := strs.Of(p.Templates.Rollouts, (*revision.Rollout).String)
 	for _, section := range []struct {
 		title string
 		lines []string

@@ -14,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Prepared is the result of the preflight checks.
@@ -102,11 +104,8 @@ func (r *reasons) add(object, text string) {
 	(*r)[at].objects = append((*r)[at].objects, object)
 }
 
-func (r *reasons) lines() (list []string) {
-	for _, each := range *r {
-		list = append(list, strings.Join(each.objects, ", ")+": "+each.text)
-	}
-	return list
+func (r *reasons) lines() []string {
+	return strs.Of(*r, func(each reason) string { return strings.Join(each.objects, ", ") + ": " + each.text })
 }
 
 var (

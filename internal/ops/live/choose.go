@@ -5,12 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/settings"
 )
@@ -69,11 +69,7 @@ func (choice Choice) among(inv *inventory.Inventory) (*inventory.Cluster, error)
 }
 
 func names(clusters []*inventory.Cluster) string {
-	all := make([]string, len(clusters))
-	for i, one := range clusters {
-		all[i] = one.String()
-	}
-	return strings.Join(all, ", ")
+	return strs.Join(clusters, ", ", (*inventory.Cluster).String)
 }
 
 // Outdated returns the authorizer properties that a running broker sets although no pod's config

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -106,11 +107,7 @@ func (b *Broker) chooseListener(wanted string, security kafka.Options) (listener
 }
 
 func describe(listeners []listener) string {
-	names := make([]string, len(listeners))
-	for i, one := range listeners {
-		names[i] = one.String()
-	}
-	return strings.Join(names, ", ")
+	return strs.Join(listeners, ", ", listener.String)
 }
 
 // serverName returns the name that the listener's certificate should have: the advertised host, or

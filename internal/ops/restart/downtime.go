@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // Downtime says which outages the user accepts, among those that waiting cannot avoid. It is the value
@@ -101,7 +103,7 @@ func (o outage) causes() []string {
 	causes := slices.Clone(o.quorums)
 	if len(o.topics) > 0 {
 		causes = append(causes, fmt.Sprintf("the replication factor is not above min.insync.replicas for %s: %s",
-			count(len(o.topics), "topic"), some(slices.Sorted(maps.Values(o.topics)))))
+			strs.Count(len(o.topics), "topic"), some(slices.Sorted(maps.Values(o.topics)))))
 	}
 	if len(causes) > 0 && o.ephemeral != "" {
 		causes = append(causes, o.ephemeral+" has no persistent volume, so data that only it holds will be lost")

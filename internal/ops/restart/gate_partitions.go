@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // partitionsOf calls do with each partition that has a replica on the broker n, as every broker sees
@@ -42,7 +43,7 @@ func (s *state) partitionObstacles(n *member) (all []string) {
 	})
 	if len(blocking) > 0 {
 		all = append(all, fmt.Sprintf("without %s (broker %d), %s would be below min.insync.replicas: %s",
-			n.Name, n.view.Broker, count(len(blocking), "partition"), some(slices.Sorted(maps.Values(blocking)))))
+			n.Name, n.view.Broker, strs.Count(len(blocking), "partition"), some(slices.Sorted(maps.Values(blocking)))))
 	}
 	return all
 }
@@ -79,7 +80,7 @@ func (s *state) notInSync(n *member, excused map[string]bool) []string {
 	if len(names) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("%s is not in the ISR of %s: %s", n.Name, count(len(names), "partition"), some(names))}
+	return []string{fmt.Sprintf("%s is not in the ISR of %s: %s", n.Name, strs.Count(len(names), "partition"), some(names))}
 }
 
 // shouldLead returns the partitions that prefer the broker as their leader and could have it, but
@@ -89,11 +90,4 @@ func (m *member) shouldLead() []kafka.Partition {
 		own := m.view.Broker
 		return len(p.Replicas) == 0 || p.Replicas[0] != own || p.Leader == own || !slices.Contains(p.ISR, own)
 	})
-}
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }

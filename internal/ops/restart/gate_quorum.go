@@ -3,6 +3,8 @@ package restart
 import (
 	"fmt"
 	"slices"
+
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // minVoters is the smallest quorum that has a majority without one of them.
@@ -75,7 +77,7 @@ func (s *state) quorumUnknown() string {
 
 func (s *state) quorumDowntime(n *member) string {
 	if quorum := s.quorumOf(n); quorum != nil && s.isVoter(n) && len(quorum.Voters) < minVoters {
-		return fmt.Sprintf("the KRaft quorum has %s, and needs %d to keep a majority while one restarts", count(len(quorum.Voters), "voter"), minVoters)
+		return fmt.Sprintf("the KRaft quorum has %s, and needs %d to keep a majority while one restarts", strs.Count(len(quorum.Voters), "voter"), minVoters)
 	}
 	return ""
 }
@@ -161,7 +163,7 @@ func (s *state) ensembleDowntime(n *member) string {
 	case n.mode == "standalone":
 		return "ZooKeeper runs as a single server"
 	case n.roles.has(zooKeeper) && n.mode != "observer" && voters < minVoters:
-		return fmt.Sprintf("ZooKeeper has %s, and needs %d to keep a majority while one restarts", count(voters, "voter"), minVoters)
+		return fmt.Sprintf("ZooKeeper has %s, and needs %d to keep a majority while one restarts", strs.Count(voters, "voter"), minVoters)
 	default:
 		return ""
 	}

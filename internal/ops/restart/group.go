@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -26,11 +27,7 @@ type group struct {
 }
 
 func (g *group) String() string {
-	names := make([]string, len(g.owners))
-	for i, owner := range g.owners {
-		names[i] = owner.Namespace + "/" + owner.Name
-	}
-	return strings.Join(names, " and ")
+	return strs.Join(g.owners, " and ", func(owner verdict.Object) string { return owner.Namespace + "/" + owner.Name })
 }
 
 // groups divides the state of one namespace.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // roll is the restart of one group.
@@ -43,7 +44,7 @@ func (r *roll) run(ctx context.Context) error {
 			return err
 		}
 	} else {
-		r.say("Restarting %s of %s", count(len(r.targets), "pod"), r.group)
+		r.say("Restarting %s of %s", strs.Count(len(r.targets), "pod"), r.group)
 	}
 	for len(r.recovered) < len(r.targets) {
 		// The answers that allow an eviction can be old, if the slowest server took long. So the
@@ -66,7 +67,7 @@ func (r *roll) run(ctx context.Context) error {
 	if err := r.await(ctx, r.group, "the preferred leader election", func(s *state) ([]string, error) { return r.elect(ctx, s, elected) }); err != nil {
 		return err
 	}
-	r.say("  preferred leader election: %s moved", count(len(elected), "partition"))
+	r.say("  preferred leader election: %s moved", strs.Count(len(elected), "partition"))
 	return nil
 }
 
@@ -181,7 +182,7 @@ func (r *roll) elect(ctx context.Context, s *state, elected map[string]bool) (ob
 		if len(partitions) == 0 {
 			continue
 		}
-		why := fmt.Sprintf("%s does not lead %s that prefer it", m.Name, count(len(partitions), "partition"))
+		why := fmt.Sprintf("%s does not lead %s that prefer it", m.Name, strs.Count(len(partitions), "partition"))
 		switch err := r.electThroughAny(ctx, s, m, partitions); {
 		case errors.Is(err, kafka.ErrPermissionDenied):
 			return nil, fmt.Errorf("all pods of %s have restarted, but the preferred leader election failed: %w", r.group, err)

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -89,7 +90,7 @@ func (r *Restarter) preview(ctx context.Context, g *group, s *state, eviction er
 	for i, m := range pending {
 		names[i], o.Pods = s.describe(m), append(o.Pods, m.Name)
 	}
-	r.say("Would restart %s of %s: %s", count(len(pending), "pod"), g, strings.Join(names, ", "))
+	r.say("Would restart %s of %s: %s", strs.Count(len(pending), "pod"), g, strings.Join(names, ", "))
 	if o.Waits = append(o.Waits, r.obstacles(ctx, s, pending[0])...); eviction != nil {
 		o.Waits = append(o.Waits, describeEviction(pending[0], eviction))
 	}

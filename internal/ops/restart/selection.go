@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -130,7 +131,7 @@ func (s *Selection) add(ctx context.Context, revisions client.Reader, all *state
 	}
 	again := fmt.Sprintf("sluice restart -n %s %s", set.Namespace, set.Name)
 	if len(held) > 0 {
-		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has %s from an older template. To apply the current one:\n  %s", set.owner, count(len(held), "pod"), again))
+		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has %s from an older template. To apply the current one:\n  %s", set.owner, strs.Count(len(held), "pod"), again))
 	}
 	switch {
 	case earlier.uids != nil && !everyPod:

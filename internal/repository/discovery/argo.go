@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/files/overlay"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/sandbox"
@@ -87,13 +88,13 @@ func (d *discovery) argoSource(c *declaration, source *document.Node, sources []
 		}
 		d.note(p, c.at, c.String()+" is rendered by a plugin", renderedByArgo, scope)
 	case chart != "", isSet(source.Get("helm")),
-		!isSet(source.Get("directory")) && !isSet(source.Get("kustomize")) && overlay.In(directory) == "" && exists(filepath.Join(directory, chartFile)):
+		!isSet(source.Get("directory")) && !isSet(source.Get("kustomize")) && overlay.In(directory) == "" && input.Exists(filepath.Join(directory, chartFile)):
 		p = d.argoChart(c, source, sources, directory)
 	default:
 		p = d.argoDirectory(c, source, directory, len(sources) > 1)
 	}
 	for _, name := range []string{".argocd-source.yaml", ".argocd-source-" + c.name() + ".yaml", ".argocd-source-" + c.namespace() + "_" + c.name() + ".yaml"} {
-		if file := filepath.Join(directory, name); chart == "" && exists(file) && !onlySetsImages(d.file(file)) {
+		if file := filepath.Join(directory, name); chart == "" && input.Exists(file) && !onlySetsImages(d.file(file)) {
 			p.doubt(document.Position{File: d.display(file)}, "the overrides in this file were not applied", "move them into "+c.String()+", or "+renderedByArgo)
 		}
 	}
@@ -148,7 +149,7 @@ func (d *discovery) argoDirectory(c *declaration, source *document.Node, directo
 			return selected && slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(path)) && !bytes.Contains(d.file(path).Data, []byte("+argocd:skip-file-rendering"))
 		})
 	}
-	if build == nil || build.Virtual && len(build.Edits.Resources)+len(programs) == 0 && options == nil && exists(filepath.Join(directory, "templates")) {
+	if build == nil || build.Virtual && len(build.Edits.Resources)+len(programs) == 0 && options == nil && input.Exists(filepath.Join(directory, "templates")) {
 		return d.notFound(c, source.Get("repoURL").Text(), path.Join(source.Get("path").Text(), missingFile(source, directory)), namespace, "")
 	}
 	build.Namespace, build.Plain = namespace, build.Virtual
@@ -172,7 +173,7 @@ func missingFile(source *document.Node, directory string) string {
 	switch {
 	case isSet(source.Get("kustomize")):
 		return "kustomization.yaml"
-	case exists(filepath.Join(directory, "templates")):
+	case input.Exists(filepath.Join(directory, "templates")):
 		return chartFile
 	default:
 		return ""
@@ -235,7 +236,7 @@ func (d *discovery) addArgoFiles(p *Part, c *declaration, source *document.Node,
 			file = d.locate(c, url, below)
 		}
 		// A file is only known to be missing if its repository was read.
-		isMissing := file == "" && d.isAtHand(url) || file != "" && !exists(file) && exists(filepath.Join(release.Path, chartFile))
+		isMissing := file == "" && d.isAtHand(url) || file != "" && !input.Exists(file) && input.Exists(filepath.Join(release.Path, chartFile))
 		switch {
 		case file != "" && d.contains(file):
 			d.addValuesFile(p, release.Values, file)

@@ -142,7 +142,7 @@ func (d *discovery) takeFrom(p *Part, from *artifact) {
 		})
 	}
 	at := slices.IndexFunc(files, func(file string) bool {
-		return (file != p.path || p.Kind != Manifests) && exists(file) && !isDirectory(file) && !from.has(file)
+		return (file != p.path || p.Kind != Manifests) && input.Exists(file) && !isDirectory(file) && !from.has(file)
 	})
 	if at >= 0 {
 		p.doubt(document.Position{File: d.display(files[at])}, p.Name+" needs this file, but its Flux source leaves it out", "deliver it, or stop using it")

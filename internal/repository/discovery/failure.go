@@ -44,7 +44,7 @@ func (d *discovery) fail(p *Part, reason string) {
 	}
 	p.Files = slices.DeleteFunc(p.Files, func(name string) bool { return d.broken[resolved(name)] != nil })
 	at := document.Position{File: d.display(p.path)}
-	if !exists(p.path) {
+	if !input.Exists(p.path) {
 		at.File = p.Name
 	}
 	d.note(p, at, "the "+string(p.Kind)+" could not be rendered: "+d.shorten(reason), remedy, scope)
@@ -85,7 +85,7 @@ func (d *discovery) inspectFailed(p *Part, reason string) (text []byte, whole bo
 		chart := filepath.Dir(p.path)
 		values, _ := json.Marshal(p.job.Chart.Values)
 		text = append(d.textBelow(chart), values...)
-		if own := filepath.Join(chart, "values.yaml"); exists(own) {
+		if own := filepath.Join(chart, "values.yaml"); input.Exists(own) {
 			files = append(slices.Clip(files), own)
 		}
 		whole = !d.noteTemplate(p, reason)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/sandbox"
 )
@@ -212,7 +213,7 @@ func (d *discovery) settleDoubts(p *Part) {
 	if p.Kind != Missing {
 		scope.Files = append(slices.Clip(p.Files), d.display(p.path))
 	}
-	if p.Kind == Chart && !exists(p.path) { // a package, whose templates are not at hand
+	if p.Kind == Chart && !input.Exists(p.path) { // a package, whose templates are not at hand
 		scope = scope.Join(unread.Anything(p.Namespace))
 	}
 	for _, doubt := range p.doubts {

@@ -32,11 +32,6 @@ func resolved(name string) string {
 	return path
 }
 
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
-}
-
 func newPaths(options *Options) *paths {
 	p := &paths{sources: map[string]int{}, arguments: map[string]string{}, here: resolved(".")}
 	directories := map[string]string{}
@@ -82,7 +77,7 @@ func (p *paths) addRoot(argument string, named bool) {
 
 // above returns the first directory at or above one that has an entry, or "".
 func above(directory, entry string) string {
-	for ; !exists(filepath.Join(directory, entry)); directory = filepath.Dir(directory) {
+	for ; !input.Exists(filepath.Join(directory, entry)); directory = filepath.Dir(directory) {
 		if directory == filepath.Dir(directory) {
 			return ""
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/files/kustomize"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/repository/sandbox"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // maxRendered bounds the size of all rendered manifests.
@@ -113,10 +114,7 @@ func (d *discovery) accept(p *Part, result *sandbox.Result) {
 		if p.Kind != Chart {
 			return kustomize.Trace(name, p.text, p.origins, read)
 		}
-		var templates []string
-		for _, origin := range p.origins {
-			templates = append(templates, d.display(origin))
-		}
+		templates := strs.Of(p.origins, d.display)
 		return helm.Trace(name, p.text, templates, append(slices.Clip(p.values), p.inline), func(name string) []byte { return d.file(resolved(name)).Data })
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/features"
 	"github.com/sluice-dev/sluice/internal/model/broker"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -36,7 +37,7 @@ func Rows[T facts.Instance](of func(T) *Partitions, at func(T) facts.Place) []fa
 	return []facts.Row{
 		facts.Text("partitions", nil,
 			"the partitions that it grants Read or Write on, such as orders#3; at most 5 are listed, and only for the first operation of a grant",
-			func(subject T) any { return abbreviate(of(subject).Granted) }, at),
+			func(subject T) any { return strs.Abbreviate(of(subject).Granted) }, at),
 		facts.Text("partition_acls", []string{"", on, off, some, unknown},
 			"whether the brokers apply those grants: some if at least one broker that may be meant does not; empty without partitions, and unknown only once in an object",
 			func(subject T) any { return of(subject).Support.State }, at),
@@ -50,14 +51,6 @@ func Rows[T facts.Instance](of func(T) *Partitions, at func(T) facts.Place) []fa
 			"what that ACL does instead; empty if there is none",
 			func(subject T) any { return of(subject).Mistake }, at),
 	}
-}
-
-func abbreviate(names []string) string {
-	const listed = 5
-	if len(names) > listed {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:listed], ", "), len(names)-listed)
-	}
-	return strings.Join(names, ", ")
 }
 
 // Mistake returns why an ACL whose topic name has a # can never have an effect, or "". besideGrant is
@@ -275,10 +268,7 @@ func (c *Checker) objects(ctx context.Context, kind surroundings.Kind, namespace
 	if kind != podKind || len(found) > 0 {
 		return found
 	}
-	labels := make([]string, len(c.Settings.Identity.Ports))
-	for i, port := range c.Settings.Identity.Ports {
-		labels[i] = identity.Label(port)
-	}
+	labels := strs.Of(c.Settings.Identity.Ports, identity.Label)
 	if found, complete := surroundings.PodsWith(ctx, c.Around, namespace, labels); complete {
 		return found
 	}

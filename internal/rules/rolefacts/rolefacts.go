@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
 	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -277,11 +278,7 @@ func (r *rule) reserved() any {
 const maxListed = 20
 
 func (r *rule) resources() any {
-	var names []string
-	for _, b := range r.acls[:min(len(r.acls), maxListed)] {
-		names = append(names, b.Pattern.String())
-	}
-	return strings.Join(names, ", ")
+	return strs.Join(r.acls[:min(len(r.acls), maxListed)], ", ", func(b access.Binding) string { return b.Pattern.String() })
 }
 
 func (r *rule) operations() any {

@@ -7,18 +7,16 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 )
 
 // onlyPartitions describes the partitions that grants allow, for the reason of a denial on the topic.
 func onlyPartitions(numbers []int32, support inventory.PartitionSupport) string {
-	texts := make([]string, len(numbers))
-	for i, number := range numbers {
-		texts[i] = strconv.Itoa(int(number))
-	}
-	text := "only partition " + inventory.Abbreviate(texts)
+	texts := strs.Of(numbers, func(number int32) string { return strconv.Itoa(int(number)) })
+	text := "only partition " + strs.Abbreviate(texts)
 	if len(numbers) > 1 {
-		text = "only partitions " + inventory.Abbreviate(texts)
+		text = "only partitions " + strs.Abbreviate(texts)
 	}
 	if !support.On {
 		text += ifPartitionACLs

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/topology"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
@@ -113,11 +114,7 @@ func (q *Question) accountPrincipal(inv *inventory.Inventory, namespace, name st
 			return "", err
 		}
 		q.account, q.withoutMesh = AccountSubject(namespace, name), named[0].By != pods.KnownByMesh
-		var principals []string
-		for _, listener := range named {
-			principals = append(principals, inv.Naming(listener)(namespace, name))
-		}
-		return only(principals)
+		return only(strs.Of(named, func(listener *pods.ClientListener) string { return inv.Naming(listener)(namespace, name) }))
 	case inv.Limited != nil && (other == nil || inventory.IsReported(other)):
 		return "", fmt.Errorf("the principal of service account %s/%s is unknown: %s", namespace, name, hiddenBrokers(inv))
 	case other == nil:

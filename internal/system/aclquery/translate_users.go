@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/links"
@@ -115,7 +116,7 @@ func (t *rolesTranslation) newcomers(m Move) string {
 	if names == nil {
 		return ""
 	}
-	return fmt.Sprintf("this service account is also that of %s, which is not seen to use %s and gains access", inventory.Abbreviate(sortedSet(names)), t.describe(m.From))
+	return fmt.Sprintf("this service account is also that of %s, which is not seen to use %s and gains access", strs.Abbreviate(sortedSet(names)), t.describe(m.From))
 }
 
 func (t *rolesTranslation) principalOf(client *links.Client) string {

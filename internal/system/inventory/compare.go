@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/acl/restapi"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -126,7 +127,7 @@ func changedSettings(before, after *Set) (notes []error) {
 		notes = append(notes, fmt.Errorf("allow.everyone.if.no.acl.found changes to %t", after.Config.AllowIfNone))
 	}
 	if changed := difference(before.Config.SuperUsers, after.Config.SuperUsers); len(changed) > 0 {
-		notes = append(notes, fmt.Errorf("super.users changes for %s", Abbreviate(changed)))
+		notes = append(notes, fmt.Errorf("super.users changes for %s", strs.Abbreviate(changed)))
 	}
 	return notes
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -157,7 +158,7 @@ func (sel *Selection) missingDelegations(all *Set, target kafkaroles.Target) err
 		return nil
 	}
 	return fmt.Errorf("the input does not show which names namespace %s delegates to %s; add its Roles and RoleBindings, or omit the files to ask the cluster",
-		target.Namespace, Abbreviate(source.teams()))
+		target.Namespace, strs.Abbreviate(source.teams()))
 }
 
 // caution reports an assumption about Roles. A command that changes ACLs does not act on one.
@@ -216,9 +217,9 @@ func (sel *Selection) checkClusterLabels(all *Set, target kafkaroles.Target) err
 	switch names := all.Inventory.Roles.Clusters(); {
 	case len(names) == 0 || slices.Contains(names, target.Name), sel.Asks && all.Management.Answer == mesh.No && !all.Inventory.Roles.Live:
 	case sel.Cluster == "" && target.Name == "":
-		return fmt.Errorf("the label %s limits some objects to a Kafka cluster (%s); select one with --cluster", kafkaroles.ClusterLabel, Abbreviate(names))
+		return fmt.Errorf("the label %s limits some objects to a Kafka cluster (%s); select one with --cluster", kafkaroles.ClusterLabel, strs.Abbreviate(names))
 	default:
-		all.Doubts = append(all.Doubts, fmt.Errorf("left out the objects whose label %s is not %s (%s)", kafkaroles.ClusterLabel, target.Name, Abbreviate(names)))
+		all.Doubts = append(all.Doubts, fmt.Errorf("left out the objects whose label %s is not %s (%s)", kafkaroles.ClusterLabel, target.Name, strs.Abbreviate(names)))
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -130,12 +131,19 @@ func (set *Set) Removals() (all []aclsource.Removal) {
 }
 
 // RemovalTexts describes the Removals.
-func (set *Set) RemovalTexts() (texts []string) {
-	for _, removal := range set.Removals() {
-		texts = append(texts, removal.String())
-	}
-	return texts
+func (set *Set) RemovalTexts() []string {
+	return strs.Of(set.Removals(), func(removal aclsource.Removal) string { return removal.String() })
 }
 
 // Settings lists the authorizer settings in objects and files that are not known to be brokers.
 func (set *Set) Settings() []string { return slices.Concat(set.settings, set.Inventory.Settings) }
+
+// Texts returns the distinct messages of errors.
+func Texts(errs []error) (all []string) {
+	for _, err := range errs {
+		if !slices.Contains(all, err.Error()) {
+			all = append(all, err.Error())
+		}
+	}
+	return all
+}

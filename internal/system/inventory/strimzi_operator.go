@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/strs"
 )
 
 // This file works out what Strimzi's User Operator means for the ACLs that Roles declare.
@@ -59,7 +60,7 @@ func (sel *Selection) readableByStrimzi(all *Set, declared []access.Binding) []a
 		return true
 	})
 	if withheld != nil {
-		sel.Notify(fmt.Errorf("left out the ACLs that Sluice withholds (%s): %w", Abbreviate(withheld), operator.ErrUnreadableACL))
+		sel.Notify(fmt.Errorf("left out the ACLs that Sluice withholds (%s): %w", strs.Abbreviate(withheld), operator.ErrUnreadableACL))
 	}
 	return declared
 }

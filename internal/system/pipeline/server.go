@@ -8,12 +8,16 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/model/broker"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -158,3 +162,18 @@ func BrokerOf(w *workload.Workload) *workload.Process {
 }
 
 func runsBroker(w *workload.Workload) bool { return BrokerOf(w) != nil }
+
+// BlockedConnections maps clients to their connections that are certain to fail or that rely on
+// protocol detection. Connections with the same cause in a manifest are merged under the first
+// client.
+type BlockedConnections map[verdict.Object][]*objects.Connection
+
+// of returns the blocked connections of the object under review, as rule inputs.
+func (e BlockedConnections) of(root *document.Node, name verdict.Object) (all []facts.Instance) {
+	for _, one := range e[name] {
+		own := *one
+		own.Root = root
+		all = append(all, &own)
+	}
+	return all
+}

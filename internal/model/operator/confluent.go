@@ -1,4 +1,0 @@
-package operator
-
-// confluent is Confluent for Kubernetes.
-type confluent struct{ podsOnly }

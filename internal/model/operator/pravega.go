@@ -1,4 +1,0 @@
-package operator
-
-// pravega is Pravega's ZooKeeper operator.
-type pravega struct{ podsOnly }
