@@ -36,7 +36,7 @@ func TestBinaryIsSmallAndLinksNeitherOPANorKubernetes(t *testing.T) {
 	for path := range strings.FieldsSeq(string(packages)) {
 		if strings.HasPrefix(path, "k8s.io/") || strings.HasPrefix(path, "sigs.k8s.io/") || strings.Contains(path, "open-policy-agent") ||
 			strings.HasPrefix(path, "github.com/sluice-dev/sluice/") && !strings.HasPrefix(path, "github.com/sluice-dev/sluice/wait") &&
-				!strings.HasPrefix(path, "github.com/sluice-dev/sluice/internal/network/probe") {
+				!strings.HasPrefix(path, "github.com/sluice-dev/sluice/internal/network/probe") && path != "github.com/sluice-dev/sluice/internal/strs" {
 			t.Errorf("the binary links %s", path)
 		}
 	}

@@ -297,7 +297,7 @@ func (w *world) network(ctx context.Context) (*graph.Network, error) {
 	for _, pod := range append(slices.Clip(w.clients), broker) {
 		requests = append(requests, pipeline.Request{Root: w.parse(pod), SkipMutators: true})
 	}
-	return pipeline.New(w.Settings, w.State).Network(ctx, requests, nil, graph.Running)
+	return graph.New(ctx, pipeline.New(w.Settings, w.State), requests, nil, graph.Running, nil)
 }
 
 type command func(context.Context, *Target) (*Plan, error)
