@@ -17,24 +17,18 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// The types of a review.
+// The types of a review, and of the graph of clients and servers.
+//
+//nolint:revive // each is documented where it is defined
 type (
-	// Request is one object to review, and Result the outcome.
-	Request = pipeline.Request
-	Result  = pipeline.Result
-	// Waived is a waiver and the findings that it hides.
-	Waived = pipeline.Waived
-	// Files holds what the manifests provide in addition to cluster state.
-	Files        = pipeline.Files
-	ObjectLookup = pipeline.ObjectLookup
-	// ObjectCompanions holds the companion objects of one object.
-	ObjectCompanions = pipeline.ObjectCompanions
-	// BlockedConnections maps clients to their connections that are certain to fail.
+	Request            = pipeline.Request
+	Result             = pipeline.Result
+	Waived             = pipeline.Waived
+	Files              = pipeline.Files
+	ObjectLookup       = pipeline.ObjectLookup
+	ObjectCompanions   = pipeline.ObjectCompanions
 	BlockedConnections = pipeline.BlockedConnections
-)
 
-// The types of the graph of clients and servers.
-type (
 	Network        = graph.Network
 	Member         = graph.Member
 	Connection     = graph.Connection

@@ -98,13 +98,12 @@ func (s *System) addWanted(ctx context.Context) (unread []error) {
 	add(wanted.Running, podKind, func(pod surroundings.Object) []*links.Client {
 		return s.runningClient(ctx, pod.Root, workload.Identify(pod.Root))
 	})
-	for _, kind := range operator.Kinds {
-		if !slices.Contains(operator.Clusters, kind) {
-			add(wanted.Running, kind, func(resource surroundings.Object) []*links.Client { return s.describedClient(ctx, resource) })
-		}
+	described := func(object surroundings.Object) []*links.Client { return s.describedClient(ctx, object) }
+	for _, kind := range slices.DeleteFunc(slices.Clone(operator.Kinds), func(kind surroundings.Kind) bool { return slices.Contains(operator.Clusters, kind) }) {
+		add(wanted.Running, kind, described)
 	}
 	for _, kind := range templateKinds {
-		add(wanted.Templates, kind, func(template surroundings.Object) []*links.Client { return s.describedClient(ctx, template) })
+		add(wanted.Templates, kind, described)
 	}
 	return unread
 }

@@ -64,7 +64,7 @@ func (f *fleet) edit(t *testing.T, r *rand.Rand) (change system.Change) {
 		case 3:
 			f.addGrant(r, i)
 		case 4:
-			f.add("Namespace", "", pick(r, "shop", "till", "bus"), pick(r, "}", ", labels: {istio.io/dataplane-mode: ambient}}"))
+			f.add("Namespace", "", pick(r, "shop", "till", "bus"), "%s", pick(r, "}", ", labels: {istio.io/dataplane-mode: ambient}}"))
 		case 5:
 			if r.IntN(2) == 0 {
 				f.add("ConfigMap", "istio-system", "istio", "}\ndata: {mesh: '%s'}", pick(r, "enableAutoMtls: false", "trustDomain: other.domain"))

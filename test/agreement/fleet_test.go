@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -223,7 +224,7 @@ func eachFleet(t *testing.T, test func(t *testing.T, r *rand.Rand, f *fleet)) {
 	}
 	t.Run("seeds", func(t *testing.T) {
 		for n := *seed; n < *seed+count; n++ {
-			t.Run(fmt.Sprint(n), func(t *testing.T) {
+			t.Run(strconv.FormatUint(n, 10), func(t *testing.T) {
 				t.Parallel()
 				r := rand.New(rand.NewPCG(n, 2))
 				f := randomFleet(r)

@@ -94,7 +94,8 @@ func Read(text string) (*Config, error) {
 	if recognized := yaml.Unmarshal([]byte(text), c) == nil && len(c.Clusters) > 0; !recognized {
 		return nil, nil
 	}
-	return c, c.complete()
+	err := c.complete()
+	return c, err
 }
 
 // complete fills in the defaults, and validates the result.

@@ -42,28 +42,33 @@ func Compare(ctx context.Context, before, after *Network) (all []Change, err err
 	}
 	earlier := before.tracing().members
 	for key, member := range after.keyedMembers() {
-		if after.tracing().origin == before && after.isSpared(member) {
-			continue
-		}
-		was, is := before.outcomesOf(ctx, earlier[key], after.traced.hasFew()), after.outcomesOf(ctx, member, after.traced.hasFew())
-		for _, one := range was {
-			// The address no longer leads to a server, although the client still has it.
-			if outcomeAt(is, one.to).answer == "" && slices.Contains(member.client.Dials, one.to) {
-				is = append(slices.Clip(is), outcome{to: one.to})
-			}
-		}
-		for _, one := range is {
-			old := outcomeAt(was, one.to)
-			if one.answer == old.answer || !one.protected && !old.protected {
-				continue
-			}
-			// An equal client has the same answer, but its own reason. An error leaves the principal unknown.
-			if c, _ := after.Connect(ctx, member, one.to.Host, one.to.Port); c.Answer != old.answer {
-				all = append(all, Change{Connection: c, Client: member.Named(), Before: old.answer})
-			}
+		if t := after.tracing(); t.origin != before || !after.isSpared(member) {
+			all = append(all, after.changesOf(ctx, member, before.outcomesOf(ctx, earlier[key], t.hasFew()))...)
 		}
 	}
 	return all, ctx.Err()
+}
+
+// changesOf returns the connections of a member whose answer differs from an earlier outcome.
+func (n *Network) changesOf(ctx context.Context, member *Member, was []outcome) (all []Change) {
+	is := n.outcomesOf(ctx, member, n.traced.hasFew())
+	for _, one := range was {
+		// The address no longer leads to a server, although the client still has it.
+		if outcomeAt(is, one.to).answer == "" && slices.Contains(member.client.Dials, one.to) {
+			is = append(slices.Clip(is), outcome{to: one.to})
+		}
+	}
+	for _, one := range is {
+		old := outcomeAt(was, one.to)
+		if one.answer == old.answer || !one.protected && !old.protected {
+			continue
+		}
+		// An equal client has the same answer, but its own reason. An error leaves the principal unknown.
+		if c, _ := n.Connect(ctx, member, one.to.Host, one.to.Port); c.Answer != old.answer {
+			all = append(all, Change{Connection: c, Client: member.Named(), Before: old.answer})
+		}
+	}
+	return all
 }
 
 // memberKey identifies a member in several networks. Definitions and variants of a workload share a name.

@@ -85,7 +85,7 @@ func (inv *Inventory) Select(text string) []*Cluster {
 	case len(own) > 0:
 		return own
 	case wanted.Namespace != "" && len(inv.Roles.managedIn(wanted.Namespace)) == 0:
-		return keep(func(c *Cluster) bool { return c.Namespace == wanted.Namespace && c.Namespace == wanted.Name })
+		return keep(func(c *Cluster) bool { return c.Namespace+"/"+c.Namespace == text })
 	}
 	return keep(func(c *Cluster) bool {
 		// If the brokers are hidden, only their Service shows their own name.

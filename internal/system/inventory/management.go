@@ -104,7 +104,8 @@ func (inv *Inventory) check(c *Cluster, e *Entry, guessed bool) Management {
 		m.guessed = guessed && e.Bootstrap != ""
 		return m
 	}
-	if m.Answer, m.Why = inv.checkDiscovery(c, e, guessed); e.controller.stopped != nil {
+	m.Answer, m.Why = inv.checkDiscovery(c, e, guessed)
+	if e.controller.stopped != nil {
 		m.Answer, m.Why = mesh.No, e.controller.stopped
 	}
 	if m.Answer == mesh.Yes && guessed {
