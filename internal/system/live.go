@@ -121,7 +121,8 @@ func (l *Live) stoppedController(ctx context.Context) []surroundings.Object {
 	all, _ := l.List(ctx, templateKinds[0]) // without it, the answer assumes a controller
 	return slices.DeleteFunc(all, func(object surroundings.Object) bool {
 		name := workload.Identify(object.Root)
-		return name.Namespace+"/"+name.Name != l.Settings.Roles.Controller || object.Root.At("spec", "replicas").Text() != "0"
+		replicas, _ := object.Root.At("spec", "replicas").Int()
+		return name.Namespace+"/"+name.Name != l.Settings.Roles.Controller || replicas > 0
 	})
 }
 

@@ -61,7 +61,7 @@ func (sel *Selection) management(inv *Inventory, named pods.ClusterName) Managem
 		return found[0].Management
 	}
 	m := managed[0].Management
-	if slices.ContainsFunc(managed, func(c *Cluster) bool { return c.Management.entry != m.entry }) && (!sel.Asks || len(inv.Roles.Clusters()) > 0) {
+	if slices.ContainsFunc(managed, func(c *Cluster) bool { return c.Management.entry != m.entry }) && (!sel.Asks || len(inv.Roles.Clusters()) > 0 || inv.Limited != nil) {
 		m.entry = nil
 	}
 	return m
