@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/cli/aclinput"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube"
@@ -108,7 +109,7 @@ func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
 	case o.sync.Owner == "" && (o.sync.Prune || o.sync.Adopt):
 		return errors.New("--prune and --adopt require --owner NAME, which determines the ACLs that may be removed")
 	case o.sync.Owner != "":
-		if err := aclsync.CheckOwner(o.sync.Owner); err != nil {
+		if err := rolesconfig.CheckOwner(o.sync.Owner); err != nil {
 			return fmt.Errorf("--owner: %w", err)
 		}
 	}

@@ -7,10 +7,8 @@ package aclsync
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
@@ -48,16 +46,6 @@ type Options struct {
 	// MaxRemovals, unless it is 0, limits the removed Allows, and also the Denies. The lowest ranks go
 	// first.
 	MaxRemovals int
-}
-
-var ownerName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
-
-// CheckOwner returns an error if name cannot be part of a receipt.
-func CheckOwner(name string) error {
-	if !ownerName.MatchString(name) {
-		return fmt.Errorf("invalid owner %q; use at most 63 letters, digits, dots, dashes and underscores", name)
-	}
-	return nil
 }
 
 // Change is the addition or removal of an ACL, of the owner's receipt for it, or of both.

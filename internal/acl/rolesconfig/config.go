@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -13,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/yaml"
 
-	"github.com/sluice-dev/sluice/internal/acl/aclsync"
 	"github.com/sluice-dev/sluice/internal/meshid/satoken"
 )
 
@@ -108,7 +108,7 @@ func (c *Config) complete() (err error) {
 		problems = append(problems, fmt.Errorf("removalDelay %q is not a duration from 0s to 5m", c.RemovalDelay))
 	}
 	if c.Owner != "" {
-		problems = append(problems, aclsync.CheckOwner(c.Owner))
+		problems = append(problems, CheckOwner(c.Owner))
 	}
 	if len(c.Clusters) == 0 {
 		problems = append(problems, errors.New("clusters is empty; list at least one Kafka cluster with its namespace"))
@@ -153,6 +153,16 @@ func (c *Config) checkPolicies(clusters map[string]bool) error {
 			return fmt.Errorf("restPolicies[%d]: %s is listed twice; remove one", i, p)
 		}
 		seen[p.String()] = true
+	}
+	return nil
+}
+
+var ownerName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
+
+// CheckOwner returns an error if name cannot be part of a receipt.
+func CheckOwner(name string) error {
+	if !ownerName.MatchString(name) {
+		return fmt.Errorf("invalid owner %q; use at most 63 letters, digits, dots, dashes and underscores", name)
 	}
 	return nil
 }
