@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"slices"
@@ -68,7 +67,7 @@ func runShards() error {
 	}
 	group.Wait()
 	if len(queue) > 0 {
-		failures = append(failures, fmt.Errorf("%d tests did not run", len(queue)))
+		return errors.Join(errors.Join(failures...), fmt.Errorf("%d tests did not run", len(queue)))
 	}
 	return errors.Join(failures...)
 }
@@ -111,7 +110,7 @@ func runShard(program string, queue <-chan string) (failed error) {
 // relay prints the output of one test in one piece, and returns its exit code.
 func relay(output *bufio.Reader) (code string, err error) {
 	var text strings.Builder
-	defer func() { io.WriteString(os.Stdout, text.String()) }()
+	defer func() { os.Stdout.WriteString(text.String()) }()
 	for err == nil {
 		var line string
 		line, err = output.ReadString('\n')
