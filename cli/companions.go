@@ -189,7 +189,7 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	outcome := app.Tally{App: a}
 	outcome.Count(problems)
 	loaded := review.Load(ctx, inputs, graph.Whole)
-	clients := graph.Clients(ctx, review.Pipeline, slices.Values(slices.Concat(loaded.Context, loaded.Objects)))
+	clients := graph.Clients(ctx, review.Inner(), slices.Values(slices.Concat(loaded.Context, loaded.Objects)))
 	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files, remote: remote}
 	all.files.Described, all.files.Clients = review.Described, clients
 	all.gap = unread.First(review.Unread(), (*unread.Scope).MayHideClients)

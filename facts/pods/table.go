@@ -37,15 +37,10 @@ func processTable() []facts.Row {
 
 // processFacts identify the process.
 var processFacts = []facts.Row{
-	facts.Text("subject", roleNames(),
+	facts.Text("subject", strs.Of(catalogue.Roles(), func(role catalogue.Role) string { return string(role) }),
 		"the role of the process; a combined KRaft node is a broker",
 		func(p *process) any { return string(p.Role) }, (*process).container),
 	facts.Text("container", nil,
 		"the name of the container that runs the process",
 		(*process).containerName, (*process).container),
-}
-
-// roleNames returns the values of the fact "subject".
-func roleNames() []string {
-	return strs.Of(catalogue.Roles(), func(role catalogue.Role) string { return string(role) })
 }

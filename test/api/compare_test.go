@@ -58,6 +58,9 @@ func incompatibilities(old, current module) []string {
 			if moved == nil || moved.Pkg() == after || old.declaration(path, name) != before.Scope().Lookup(name) {
 				continue
 			}
+			if current[moved.Pkg().Path()] == nil { // an internal package need not keep the earlier name
+				moved.Pkg().Scope().Insert(types.NewTypeName(moved.Pos(), moved.Pkg(), name, moved.Type()))
+			}
 			aboutType := regexp.MustCompile(`^(\(\*)?` + name + `\b`)
 			for _, message := range current.changes(before, moved.Pkg()) {
 				if aboutType.MatchString(message) {

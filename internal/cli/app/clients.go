@@ -18,7 +18,7 @@ import (
 // Clients returns the workloads in the inputs and context files that may open connections. It
 // ignores unreadable documents, which the review reports.
 func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*links.Client, error) {
-	all := graph.Clients(ctx, r.Pipeline, func(yield func(pipeline.Request) bool) {
+	all := graph.Clients(ctx, r.Inner(), func(yield func(pipeline.Request) bool) {
 		more := true
 		r.EachObject(ctx, inputs, func(object pipeline.Request, _ bool) { more = more && yield(object) })
 	})
@@ -27,7 +27,7 @@ func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*links.Client,
 
 // Load returns the system of the inputs and context files.
 func (r *Review) Load(ctx context.Context, inputs []*Input, extent graph.Extent) *system.System {
-	source := system.Source{Pipeline: r.Pipeline, Extent: extent}
+	source := system.Source{Pipeline: r.Inner(), Extent: extent}
 	source.Unread = r.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
 		if own {
 			source.Objects = append(source.Objects, object)

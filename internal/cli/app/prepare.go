@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
+	released "github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -65,7 +66,7 @@ func (a *App) newReview(config settings.Settings, state *surroundings.Files, con
 	seen := surroundings.WithTrustDomain(surroundings.WithSettings(moved.State(state), config.Mesh), config.Identity.TrustDomain)
 	pipe := pipeline.New(config, seen)
 	pipe.Use(a.customRules...)
-	return &Review{app: a, Pipeline: pipe, Settings: config, Described: state.Described, State: seen, state: state, contextInputs: contextInputs, moved: moved}
+	return &Review{app: a, Pipeline: (*released.Pipeline)(pipe), Settings: config, Described: state.Described, State: seen, state: state, contextInputs: contextInputs, moved: moved}
 }
 
 // contextInputs expands the values of --context-file. It omits files found in a directory that

@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/findings/unread"
 	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
+	released "github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -24,7 +25,7 @@ import (
 // Review runs the inputs of one invocation through the pipeline.
 type Review struct {
 	app      *App
-	Pipeline *pipeline.Pipeline
+	Pipeline *released.Pipeline
 	Settings settings.Settings
 	// Described looks up the objects defined in the files.
 	Described pipeline.ObjectLookup
@@ -47,6 +48,9 @@ type Review struct {
 	Objects  bool
 	progress *bar
 }
+
+// Inner returns Pipeline, whose type is released, as the internal packages take it.
+func (r *Review) Inner() *pipeline.Pipeline { return (*pipeline.Pipeline)(r.Pipeline) }
 
 // ReviewedInput is the result of reviewing one input.
 type ReviewedInput struct {

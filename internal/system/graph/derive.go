@@ -78,10 +78,8 @@ func (n *Network) isSpared(member *Member) bool {
 func (n *Network) relisted(ctx context.Context, before *Network, changed []memo.Scope) map[string]bool {
 	sides := map[listing]int{}
 	for _, scope := range changed {
-		if scope.Kind.Group == kafkaroles.RoleKind.Group {
-			continue
-		}
-		if scope.Kind != surroundings.AuthorizationPolicy || !addListings(ctx, sides, scope.Namespace, before.state, n.state) {
+		isRole := scope.Kind.Group == kafkaroles.RoleKind.Group
+		if !isRole && (scope.Kind != surroundings.AuthorizationPolicy || !addListings(ctx, sides, scope.Namespace, before.state, n.state)) {
 			return nil
 		}
 	}
