@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.lang.management.ManagementFactory;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,18 +48,22 @@ class ZooKeeperBrokerTest {
     void countsWhatKafkasOwnAuthorizerAnswers() throws Exception {
         int zooKeeper = Broker.freePort();
         int port = Broker.freePort();
+        Path log = directory.resolve("zookeeper.log");
         Process server = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
             System.getProperty("java.class.path"), "-Dzookeeper.admin.enableServer=false", "org.apache.zookeeper.server.ZooKeeperServerMain",
             Integer.toString(zooKeeper), directory.resolve("zookeeper").toString())
-            .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+            .redirectErrorStream(true).redirectOutput(log.toFile()).start();
         Properties properties = new Properties();
         properties.putAll(Map.of("zookeeper.connect", "localhost:" + zooKeeper, "broker.id", "1", "listeners", "PLAINTEXT://localhost:" + port,
             "log.dirs", directory.resolve("data").toString(), "authorizer.class.name", CountingAclAuthorizer.class.getName(),
             "allow.everyone.if.no.acl.found", "true", "sluice.partition.acls", "true",
             AuditConfig.LOG, "true", AuditConfig.FILE, directory.resolve("audit").toString()));
+        // On a busy machine, a new JVM can take longer than the default of 18 seconds to answer.
+        properties.putAll(Map.of("zookeeper.connection.timeout.ms", "180000", "zookeeper.session.timeout.ms", "60000"));
         Class<?> type = Class.forName("kafka.server.KafkaServer");
         Object broker = type.getConstructors()[0].newInstance(KafkaConfig.fromProps(properties), Time.SYSTEM, scala.Option.empty(), false);
         try {
+            awaitPort(server, zooKeeper, log);
             type.getMethod("startup").invoke(broker);
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", "localhost:" + port))) {
                 refuse(admin);
@@ -76,6 +83,20 @@ class ZooKeeperBrokerTest {
         events.require("denied", "operation", "Describe", "resourceName", "salaries", "podIP", null);
         events.require("acl-deleted", "aclPrincipal", "User:bob", "resourceName", "salaries");
         events.require("stop");
+    }
+
+    private static void awaitPort(Process server, int port, Path log) throws Exception {
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
+        while (true) {
+            try {
+                new Socket("localhost", port).close();
+                return;
+            } catch (ConnectException refused) {
+                if (server.waitFor(200, TimeUnit.MILLISECONDS) || System.nanoTime() - end > 0) {
+                    throw new AssertionError("ZooKeeper did not start:\n" + Files.readString(log), refused);
+                }
+            }
+        }
     }
 
     private static void refuse(Admin admin) throws Exception {
