@@ -122,6 +122,8 @@ linters:
             - { pkg: github.com/sluice-dev/sluice/internal/cli, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/webhook, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/audit, desc: the engine must not import an entry point }
+            - { pkg: github.com/sluice-dev/sluice/internal/webhook, desc: the engine must not import an entry point }
+            - { pkg: github.com/sluice-dev/sluice/internal/audit, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/report, desc: only entry points write reports }
             - { pkg: github.com/sluice-dev/sluice/pipeline, desc: only entry points call the pipeline }
             - { pkg: github.com/sluice-dev/sluice/internal/system, desc: only entry points call the pipeline }
@@ -191,6 +193,8 @@ linters:
             - { pkg: github.com/sluice-dev/sluice/internal/cli, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/report, desc: a later layer }
             - { pkg: github.com/sluice-dev/sluice/webhook, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/internal/audit, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/internal/webhook, desc: a later layer }
         internal-demo:
           files: ["${config-path}/internal/demo/**.go", "!$test"]
           deny:

@@ -38,8 +38,9 @@
 // # Entry points
 //
 //   - cli has the commands, with internal/cli. diagnosis matches logs for sluice diagnose.
-//   - webhook answers admission reviews, with certs, and charts installs it.
-//   - audit inspects a running cluster, and internal/ops installs, restarts and reaches brokers.
+//   - internal/webhook answers admission reviews, with certs, and charts installs it.
+//   - internal/audit inspects a running cluster. Packages webhook and audit are their released APIs.
+//   - internal/ops installs, restarts and reaches brokers.
 //   - wait runs in Kafka's pods, for init ordering.
 //   - internal/demo has the two demos.
 //

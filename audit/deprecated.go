@@ -1,7 +1,5 @@
 package audit
 
-import "io"
-
 // Said is an alias of [GroupedMessage].
 //
 // Deprecated: Use [GroupedMessage].
@@ -16,8 +14,3 @@ type Served = ServerClients
 //
 // Deprecated: Use [ZoneSpread].
 type Spread = ZoneSpread
-
-// WriteHTML writes the report as a self-contained HTML page.
-//
-// Deprecated: Use the function [WriteHTML].
-func (r *Report) WriteHTML(w io.Writer) error { return WriteHTML(w, r) }

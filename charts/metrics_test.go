@@ -14,7 +14,7 @@ import (
 
 	"github.com/sluice-dev/sluice/certs"
 	"github.com/sluice-dev/sluice/internal/acl/rbacsync"
-	"github.com/sluice-dev/sluice/webhook"
+	"github.com/sluice-dev/sluice/internal/webhook"
 )
 
 // others lists the metrics that dashboards and alerts take from other sources: the API server, the

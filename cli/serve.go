@@ -13,7 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/cli/app"
-	"github.com/sluice-dev/sluice/webhook"
+	"github.com/sluice-dev/sluice/internal/webhook"
 )
 
 // defaultDrain is long enough for API servers to notice that a replica is no longer ready, and

@@ -1,16 +1,13 @@
 package webhook
 
 import (
-	"cmp"
 	"context"
-	"reflect"
 	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/internal/ops/install"
-	"github.com/sluice-dev/sluice/settings"
 )
 
 // Installer applies and removes the objects of an installation.
@@ -50,17 +47,4 @@ func Verify(ctx context.Context, cluster Cluster, namespace string, wait time.Du
 // Deprecated: Use the Config method of [Cluster].
 func ClientConfig(kubeconfig string) (*rest.Config, error) {
 	return Cluster{Kubeconfig: kubeconfig}.Config()
-}
-
-// cluster returns the cluster to connect to, falling back to the deprecated Kubeconfig field.
-func (o *Options) cluster() Cluster {
-	return Cluster{Kubeconfig: cmp.Or(o.Cluster.Kubeconfig, o.Kubeconfig), Context: o.Cluster.Context}
-}
-
-// fixedSettings returns the deprecated Settings field, or the defaults if it is not set.
-func (o *Options) fixedSettings() settings.Settings {
-	if reflect.ValueOf(o.Settings).IsZero() {
-		return settings.Default()
-	}
-	return o.Settings
 }

@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/sluice-dev/sluice/audit"
+	"github.com/sluice-dev/sluice/internal/audit"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/webhook"
 	"github.com/sluice-dev/sluice/settings"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 // ConnectionFlags holds the flags that select a cluster and the Sluice installation in it.

@@ -20,8 +20,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/files/atomicfile"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/meshid/rotation"
+	"github.com/sluice-dev/sluice/internal/webhook"
 	"github.com/sluice-dev/sluice/settings"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 func identityCommand(a *app.App) *cobra.Command {

@@ -13,7 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/ops/install"
-	"github.com/sluice-dev/sluice/webhook"
+	"github.com/sluice-dev/sluice/internal/webhook"
 )
 
 // defaultWait is how long a bare --wait waits without --timeout, as in Helm.

@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/install"
-	"github.com/sluice-dev/sluice/webhook"
+	"github.com/sluice-dev/sluice/internal/webhook"
 )
 
 // identityPage documents how to migrate brokers to mesh identity and back.

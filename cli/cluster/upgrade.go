@@ -11,8 +11,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
+	"github.com/sluice-dev/sluice/internal/webhook"
 	"github.com/sluice-dev/sluice/settings"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 // upgrade holds the current and desired state of an installation. A first install is an upgrade

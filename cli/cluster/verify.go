@@ -11,13 +11,13 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/client-go/rest"
 
-	"github.com/sluice-dev/sluice/audit"
+	"github.com/sluice-dev/sluice/internal/audit"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/internal/ops/install"
+	"github.com/sluice-dev/sluice/internal/webhook"
 	"github.com/sluice-dev/sluice/verdict"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 func verifyCommand(a *app.App) *cobra.Command {

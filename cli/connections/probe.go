@@ -14,14 +14,14 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 
-	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/charts"
+	"github.com/sluice-dev/sluice/internal/audit"
 	"github.com/sluice-dev/sluice/internal/network/probe/ephemeral"
 	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/webhook"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/wait/target"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 // probeOptions holds the flags of --probe.

@@ -186,7 +186,7 @@ var sourcePatterns = []struct{ kind, files, text string }{
 	{"hook", `^\.pre-commit-hooks\.yaml$`, `(?m)^- id: (\S+)`},
 	// The output types of most commands are unexported, so their fields are listed without a path.
 	{"json-field", `^(cli|report|access|catalogue|policies|diagnosis|waivers|internal/system/aclquery|internal/acl/teamstatus)/.*\.go$`, "`json:\"(\\w+)"},
-	{"metric", `^(webhook|certs)/.*\.go$`, `"(sluice_[a-z_]+)"`},
+	{"metric", `^(internal/webhook|certs)/.*\.go$`, `"(sluice_[a-z_]+)"`},
 	{"metric", `^principal/jmx-exporter\.yaml$`, `name: (\w+)`},
 	{"property", `^docs/.*\.md$`, "(?m)^\\| `(sluice\\.(?:identity|clients)\\.[a-z.]+)`"}, // tables generated from the plugin
 	{"sluice-wait-flag", `^wait/sluice-wait/main\.go$`, `Var\(&\w+\.\w+, "([a-z-]+)"`},

@@ -9,8 +9,8 @@ import (
 	"sync"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/audit"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/meshid/features"
 	"github.com/sluice-dev/sluice/internal/model/broker"
@@ -18,8 +18,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
+	"github.com/sluice-dev/sluice/internal/webhook"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 // FindBrokers chooses the Kafka cluster of --live, once. It comes before reading Roles, whose

@@ -21,8 +21,8 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/internal/ops/install"
+	"github.com/sluice-dev/sluice/internal/webhook"
 	"github.com/sluice-dev/sluice/settings"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 // Demo runs the demo in one cluster, or removes it.

@@ -15,8 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/uuid"
 
+	"github.com/sluice-dev/sluice/internal/webhook"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 // apiServer stands in for the admission chain of an API server with Istio.

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/sluice-dev/sluice/policies"
-
 	"github.com/sluice-dev/sluice/settings"
 )
 

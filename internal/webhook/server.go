@@ -1,6 +1,7 @@
 package webhook
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"reflect"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -245,4 +247,17 @@ func splitListen(listen string) (host string, port int, err error) {
 		return "", 0, fmt.Errorf("invalid listen address %q; use [host]:port with a port from 1 to 65535", listen)
 	}
 	return host, port, nil
+}
+
+// cluster returns the cluster to connect to, falling back to the deprecated Kubeconfig field.
+func (o *Options) cluster() Cluster {
+	return Cluster{Kubeconfig: cmp.Or(o.Cluster.Kubeconfig, o.Kubeconfig), Context: o.Cluster.Context}
+}
+
+// fixedSettings returns the deprecated Settings field, or the defaults if it is not set.
+func (o *Options) fixedSettings() settings.Settings {
+	if reflect.ValueOf(o.Settings).IsZero() {
+		return settings.Default()
+	}
+	return o.Settings
 }

@@ -133,7 +133,7 @@ func read(t testing.TB, pod []byte) (as corev1.Pod) {
 // fixturePods returns the pods of all fixtures, as the API server would pass them to admission.
 func fixturePods(t *testing.T) map[string][]byte {
 	t.Helper()
-	files, err := filepath.Glob("../test/fixtures/*/input.yaml")
+	files, err := filepath.Glob("../../test/fixtures/*/input.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no fixtures: %v", err)
 	}
