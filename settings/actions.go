@@ -25,6 +25,9 @@ type Actions struct {
 	// applies to the rules that were added up to that version. It defaults to "0.1" in every later
 	// version, so that an upgrade denies nothing new.
 	DenyUpTo string `json:"denyUpTo,omitempty"`
+	// ForbidWaiverAnnotations lists the rules and groups that the annotation sluice.dev/waive cannot
+	// waive, such as acl/wildcard-principal. The waivers in the settings still apply.
+	ForbidWaiverAnnotations []string `json:"forbidWaiverAnnotations,omitempty"`
 }
 
 // RuleActions maps rules to actions.
@@ -80,7 +83,23 @@ func (r *reader) actions(n *yaml.Node, into *Actions) {
 		})
 	}}, field{"denyUpTo", func(n *yaml.Node) {
 		r.matching(n, &into.DenyUpTo, minorVersion, `a minor version of Sluice, such as "0.2"`)
+	}}, field{"forbidWaiverAnnotations", func(n *yaml.Node) {
+		r.ruleList(resolve(n), &into.ForbidWaiverAnnotations)
 	}})...)
+}
+
+func (r *reader) ruleList(n *yaml.Node, into *[]string) {
+	if n.Kind != yaml.SequenceNode {
+		r.fail(n.Line, n.Column, "expected a list of rules or rule groups, such as [acl/wildcard-principal]")
+		return
+	}
+	for _, item := range n.Content {
+		if item = resolve(item); item.Kind == yaml.ScalarNode && r.isKnownRule(item.Value) {
+			*into = append(*into, item.Value)
+		} else {
+			r.fail(item.Line, item.Column, "unknown rule or rule group %q; run sluice explain to list them", item.Value)
+		}
+	}
 }
 
 func (r *reader) ruleActions(what string, into *RuleActions) []field {

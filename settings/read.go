@@ -71,6 +71,8 @@ func Parse(data []byte, name string, names Names) (Settings, error) {
 			r.identity(n, &settings.Identity)
 		}}, field{"roles", func(n *yaml.Node) {
 			r.roles(n, &settings.Roles)
+		}}, field{"reviewChanges", func(n *yaml.Node) {
+			r.boolean(n, &settings.ReviewChanges)
 		}}, field{"distributions", func(n *yaml.Node) {
 			r.distributions(n, &settings.Distributions)
 		}}, field{"images", func(n *yaml.Node) {

@@ -71,6 +71,9 @@ type Settings struct {
 	// Roles describes the controller that turns Roles into ACLs. The chart sets it if
 	// rbacSync.enabled is true.
 	Roles Roles `json:"roles,omitzero"`
+	// ReviewChanges is true if the reviewer runs, which checks changes to policies, bindings and clients.
+	// The chart sets it if reviewer.enabled is true.
+	ReviewChanges bool `json:"reviewChanges,omitempty"`
 	// Distributions adds custom catalogue entries, in the format of catalogue/distributions. The
 	// webhook's match conditions are derived from them.
 	Distributions []*catalogue.Distribution `json:"distributions,omitempty"`

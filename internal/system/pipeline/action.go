@@ -35,7 +35,7 @@ func (p *Pipeline) addFindings(result *Result, findings []policies.Finding, root
 			})
 			continue
 		}
-		if waive(result.Waivers, &finding, &findings[i], now) {
+		if p.waive(result.Waivers, &finding, &findings[i], now) {
 			continue
 		}
 		p.setAction(&finding, &findings[i], namespace, exemption)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/sluice-dev/sluice/document"
@@ -103,7 +104,7 @@ func (p *Pipeline) hasRule(id string) bool {
 
 // waive records a finding on the waivers that cover it, and reports whether one of them suppresses
 // it.
-func waive(all []*Waived, finding *verdict.Finding, found *policies.Finding, now time.Time) (hidden bool) {
+func (p *Pipeline) waive(all []*Waived, finding *verdict.Finding, found *policies.Finding, now time.Time) (hidden bool) {
 	for _, w := range all {
 		if w.Code == verdict.WaiverMalformed || !w.Covers(found.Rule, found.Container) {
 			continue
@@ -112,6 +113,8 @@ func waive(all []*Waived, finding *verdict.Finding, found *policies.Finding, now
 		switch {
 		case found.Unwaivable != "":
 			w.Code, w.Why = verdict.WaiverRefused, w.Rule+" cannot be waived: "+found.Unwaivable
+		case !w.BySettings && p.ForbidsAnnotations(found.Rule):
+			w.Code, w.Why = verdict.WaiverRefused, w.Rule+" cannot be waived in an annotation, because the setting actions.forbidWaiverAnnotations lists it; ask for a waiver in the settings"
 		case w.Expired(now):
 			w.Code, w.Why = verdict.WaiverExpired, "the waiver for "+w.Rule+" expired on "+w.Expires+" and no longer applies"
 		default:
@@ -142,4 +145,9 @@ func (w locator) waived(all []*Waived) []verdict.Skip {
 		skips = append(skips, skip)
 	}
 	return skips
+}
+
+// ForbidsAnnotations reports whether only the settings can waive a rule.
+func (p *Pipeline) ForbidsAnnotations(rule string) bool {
+	return slices.ContainsFunc(p.settings.Actions.ForbidWaiverAnnotations, func(name string) bool { return name == rule || strings.HasPrefix(rule, name+"/") })
 }
