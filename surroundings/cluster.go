@@ -3,32 +3,28 @@ package surroundings
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"log/slog"
-	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
+	"github.com/sluice-dev/sluice/internal/kube/watch"
 )
 
 // Cluster implements Surroundings for a live cluster. It watches the resources in kinds and the
 // mesh config, and reads other ConfigMaps and pods on demand. It never reads Secrets.
 type Cluster struct {
 	live    dynamic.Interface
-	watches map[Kind]*watch
-	mesh    *watch
+	watches map[Kind]*kindWatch
+	mesh    *kindWatch
 	read    meshCache
 	istiod  string
 	timeout time.Duration
@@ -42,32 +38,17 @@ type Cluster struct {
 // plane's namespace; if it is empty, the mesh config is not read. timeout limits uncached lookups,
 // and should be Moment in the webhook.
 func NewCluster(config *rest.Config, istiod string, timeout time.Duration, log *slog.Logger) (*Cluster, error) {
-	// Rely on API Priority and Fairness. Client-side rate limiting would only add latency.
-	config = rest.CopyConfig(config)
-	config.QPS = -1
-	client, err := rest.HTTPClientFor(config)
+	client, err := watch.NewClient(config, log)
 	if err != nil {
-		return nil, fmt.Errorf("creating the Kubernetes client: %w", err)
+		return nil, err
 	}
-	live, err := dynamic.NewForConfigAndClient(config, client)
-	if err != nil {
-		return nil, fmt.Errorf("creating the Kubernetes client: %w", err)
-	}
-	mapper, err := apiutil.NewDynamicRESTMapper(config, client)
-	if err != nil {
-		return nil, fmt.Errorf("creating the Kubernetes client: %w", err)
-	}
-	c := &Cluster{live: live, watches: map[Kind]*watch{}, istiod: istiod, timeout: timeout}
+	c := &Cluster{live: client, watches: map[Kind]*kindWatch{}, istiod: istiod, timeout: timeout}
 	for _, row := range kinds {
-		c.watches[row.kind] = &watch{kindInfo: row, client: live, mapper: mapper, log: log}
+		c.watches[row.kind] = newWatch(client, row)
 	}
 	if istiod != "" {
-		c.read.log = log
-		c.mesh = &watch{
-			kindInfo: configMapInfo,
-			client:   live, mapper: mapper, log: log,
-			namespace: istiod, name: meshConfigMap,
-		}
+		c.read.log, c.mesh = log, newWatch(client, configMapInfo)
+		c.mesh.Namespace, c.mesh.Selector = istiod, metav1.ObjectNameField+"="+meshConfigMap
 	}
 	return c, nil
 }
@@ -77,10 +58,10 @@ func (c *Cluster) Start(ctx context.Context) error {
 	c.fallback.Store(fallback.Of(ctx))
 	var running sync.WaitGroup
 	for _, w := range c.watches {
-		running.Go(func() { w.run(ctx) })
+		running.Go(func() { w.Run(ctx) })
 	}
 	if c.mesh != nil {
-		running.Go(func() { c.mesh.run(ctx) })
+		running.Go(func() { c.mesh.Run(ctx) })
 	}
 	running.Wait()
 	return nil
@@ -91,7 +72,7 @@ func (c *Cluster) NeedLeaderElection() bool { return false }
 
 // Synced reports whether the namespace cache has synced. Until then all namespaces are Unknown.
 func (c *Cluster) Synced() bool {
-	_, synced := c.watches[NamespaceKind].synced()
+	_, synced := c.watches[NamespaceKind].Synced()
 	return synced
 }
 
@@ -99,14 +80,14 @@ func (c *Cluster) Synced() bool {
 // serve.
 func (c *Cluster) Complete() bool {
 	for _, w := range c.watches {
-		if _, synced := w.synced(); !synced && !w.missing() {
+		if _, synced := w.Synced(); !synced && !w.Missing() {
 			return false
 		}
 	}
 	if c.mesh == nil {
 		return true
 	}
-	_, synced := c.mesh.synced()
+	_, synced := c.mesh.Synced()
 	return synced
 }
 
@@ -147,16 +128,15 @@ func (c *Cluster) MeshOf(ctx context.Context, revision string) Mesh {
 func (c *Cluster) RewritesProbes() bool { return true }
 
 // meshConfig returns the cached mesh ConfigMap, or nil.
-func (c *Cluster) meshConfig() *stripped {
+func (c *Cluster) meshConfig() *watch.Object {
 	if c.mesh == nil {
 		return nil
 	}
-	store, synced := c.mesh.synced()
+	store, synced := c.mesh.Synced()
 	if !synced {
 		return nil
 	}
-	config, _ := store.get(c.istiod, meshConfigMap)
-	return config
+	return store.Get(c.istiod, meshConfigMap)
 }
 
 // Patience returns the timeout given to NewCluster.
@@ -190,9 +170,9 @@ func (c *Cluster) Object(ctx context.Context, kind Kind, namespace, name string)
 	if w == nil || name == "" || (namespace == "") != (kind == NamespaceKind) {
 		return Object{}, Unknown
 	}
-	store, synced := w.synced()
+	store, synced := w.Synced()
 	switch {
-	case w.missing():
+	case w.Missing():
 		return Object{}, Absent
 	case !synced:
 		own, ok := c.own(ctx, w, cmp.Or(namespace, name))
@@ -203,10 +183,10 @@ func (c *Cluster) Object(ctx context.Context, kind Kind, namespace, name string)
 		}
 		return Object{}, Unknown
 	}
-	if object, ok := store.get(namespace, name); ok {
-		return Object{Root: object.tree()}, Found
+	if object := store.Get(namespace, name); object != nil {
+		return Object{Root: object.Tree()}, Found
 	}
-	object, known, _ := c.fetch(ctx, w.watched(), namespace, name)
+	object, known, _ := c.fetch(ctx, w.Watched(), namespace, name)
 	return object, known
 }
 
@@ -225,7 +205,7 @@ func (c *Cluster) fetch(ctx context.Context, resource schema.GroupVersionResourc
 	if err != nil {
 		return Object{}, Unknown, err
 	}
-	return Object{Root: object.tree()}, Found, nil
+	return object, Found, nil
 }
 
 // Objects reads from the cache.
@@ -234,15 +214,13 @@ func (c *Cluster) Objects(ctx context.Context, kind Kind, namespace string) (obj
 	if w == nil {
 		return nil, false
 	}
-	store, synced := w.synced()
+	store, synced := w.Synced()
 	if !synced {
 		objects, complete = c.own(ctx, w, namespace)
-		return objects, complete || w.missing()
+		return objects, complete || w.Missing()
 	}
-	found := store.in(namespace)
-	slices.SortFunc(found, func(a, b *stripped) int { return strings.Compare(a.Name, b.Name) })
-	for _, object := range found {
-		objects = append(objects, Object{Root: object.tree()})
+	for _, object := range store.In(namespace) {
+		objects = append(objects, Object{Root: object.Tree()})
 	}
 	return objects, true
 }
@@ -256,14 +234,14 @@ type meshCache struct {
 	log *slog.Logger
 
 	mu     sync.Mutex
-	from   *stripped
+	from   *watch.Object
 	answer Mesh
 }
 
 // of parses a mesh config. If that is invalid, the result is unknown: istiod rejects it too, and
 // the config that it keeps using is not visible.
-func (m *meshCache) of(config *stripped, istiod string) Mesh {
-	text := config.tree().At("data", MeshConfigKey)
+func (m *meshCache) of(config *watch.Object, istiod string) Mesh {
+	text := config.Tree().At("data", MeshConfigKey)
 	if text == nil {
 		return unknownMesh(istiod)
 	}
@@ -278,9 +256,4 @@ func (m *meshCache) of(config *stripped, istiod string) Mesh {
 	}
 	m.from, m.answer = config, answer
 	return answer
-}
-
-// isMissing reports whether an error means that the cluster does not serve a kind.
-func isMissing(err error) bool {
-	return meta.IsNoMatchError(err) || apierrors.IsNotFound(err)
 }

@@ -10,8 +10,8 @@ import (
 
 // own returns the objects in one of the user's own namespaces if the kind may not be watched in all. For
 // NamespaceKind, that is the namespace itself. They are read once, because only commands have a fallback.
-func (c *Cluster) own(ctx context.Context, w *watch, namespace string) (objects []Object, ok bool) {
-	limits, forbidden := c.fallback.Load(), w.failure()
+func (c *Cluster) own(ctx context.Context, w *kindWatch, namespace string) (objects []Object, ok bool) {
+	limits, forbidden := c.fallback.Load(), w.Failure()
 	if limits == nil || !apierrors.IsForbidden(forbidden) {
 		return nil, false
 	}
@@ -32,14 +32,14 @@ func (c *Cluster) own(ctx context.Context, w *watch, namespace string) (objects 
 	return slices.Clone(objects), ok
 }
 
-func (c *Cluster) listIn(ctx context.Context, w *watch, namespace string) (objects []Object, err error) {
+func (c *Cluster) listIn(ctx context.Context, w *kindWatch, namespace string) (objects []Object, err error) {
 	if w.kind == NamespaceKind {
-		object, _, err := c.fetch(ctx, w.watched(), "", namespace)
+		object, _, err := c.fetch(ctx, w.Watched(), "", namespace)
 		return []Object{object}, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	list, err := c.live.Resource(w.watched()).Namespace(namespace).List(ctx, metav1.ListOptions{})
+	list, err := c.live.Resource(w.Watched()).Namespace(namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func (c *Cluster) listIn(ctx context.Context, w *watch, namespace string) (objec
 		if err != nil {
 			return nil, err
 		}
-		objects = append(objects, Object{Root: object.tree()})
+		objects = append(objects, object)
 	}
 	slices.SortFunc(objects, compareNames)
 	return objects, nil

@@ -7,6 +7,8 @@ import (
 	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/sluice-dev/sluice/internal/kube/watch"
 )
 
 // ListGap returns the gap for a kind whose objects could not be listed.
@@ -22,25 +24,22 @@ func failureGap(what, permission string, err error) Gap {
 	return Gap{Message: fmt.Sprintf("reading %s failed (%v); try again", what, err)}
 }
 
-// errNotSynced is the failure of a watch that has neither synced nor reported an error.
-var errNotSynced = errors.New("the API server has not answered")
-
 // Settled reports whether every watch has synced, has failed, or is for a kind that the cluster does
 // not serve. Gaps explains the failures.
 func (c *Cluster) Settled() bool {
 	for _, w := range c.watches {
-		if errors.Is(w.failure(), errNotSynced) {
+		if errors.Is(w.Failure(), watch.ErrNotSynced) {
 			return false
 		}
 	}
-	return c.mesh == nil || !errors.Is(c.mesh.failure(), errNotSynced)
+	return c.mesh == nil || !errors.Is(c.mesh.Failure(), watch.ErrNotSynced)
 }
 
 // gaps implements gapReporter.
 func (c *Cluster) gaps(ctx context.Context, kind Kind, namespace string) []Gap {
 	switch w := c.watches[kind]; {
 	case w != nil:
-		if err := w.failure(); err != nil {
+		if err := w.Failure(); err != nil {
 			if _, ok := c.own(ctx, w, namespace); !ok {
 				return []Gap{ListGap(kind, err)}
 			}
@@ -48,7 +47,7 @@ func (c *Cluster) gaps(ctx context.Context, kind Kind, namespace string) []Gap {
 	case kind == ConfigMapKind:
 		return c.failed.get(scope{kind, namespace})
 	case kind == MeshConfig && c.mesh != nil:
-		if err := c.mesh.failure(); err != nil {
+		if err := c.mesh.Failure(); err != nil {
 			return []Gap{failureGap("the mesh config", "list configmaps in namespace "+c.istiod, err)}
 		}
 		return c.failed.get(scope{kind, c.istiod})

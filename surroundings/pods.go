@@ -60,7 +60,7 @@ func (c *Cluster) PodsWith(ctx context.Context, namespace string, labels []strin
 			if err != nil {
 				return pods, false
 			}
-			pods = append(pods, Object{Root: pod.tree()})
+			pods = append(pods, pod)
 		}
 		excluded += "!" + label + ","
 		complete = complete && list.GetContinue() == ""
