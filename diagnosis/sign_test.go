@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/sluice-dev/sluice/internal/rules/lossfacts"
 	"github.com/sluice-dev/sluice/policies"
 )
 
@@ -18,6 +19,9 @@ func texts(signs []*Sign) []string {
 
 func TestRuleExampleLinesMapToTheirRule(t *testing.T) {
 	for _, rule := range policies.Rules() {
+		if rule.ID == lossfacts.Rule {
+			continue // diagnose refers to sluice check, which never reports this rule
+		}
 		for line := range strings.Lines(rule.Symptom) {
 			if led := rulesFor(line); !slices.Contains(led, rule.ID) {
 				t.Errorf("%s: got rules %q, want %s", strings.TrimSpace(line), led, rule.ID)

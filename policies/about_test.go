@@ -13,7 +13,7 @@ import (
 // incidental are the facts that messages may mention without identifying a finding.
 var incidental = strings.Fields(`
 	brokers copies_in_sync copy_count connection_limit evicted_at_once grace_seconds heap_mib memory_limit_mib minimum_consumer_rate
-	patience_ms pre_stop_seconds proxy_drain_seconds quorum_size voters
+	patience_ms pre_stop_seconds proxy_drain_seconds quorum_size voters workloads
 
 	broker_version client_version image_tag istio_version kafka_version old_protocol_version version_evidence zookeeper_version
 

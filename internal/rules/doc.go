@@ -8,5 +8,6 @@
 //   - koperatorfacts describes the listeners of a KafkaCluster.
 //   - restfacts describes what protects the REST API of Kafka Connect or a schema registry.
 //   - tokenfacts describes the listeners that validate tokens over OAUTHBEARER.
+//   - lossfacts describes the Kafka permissions that a change takes from running workloads.
 //   - readiness decides whether a broker lacks a readiness probe, and whether adding one is safe.
 package rules

@@ -611,3 +611,13 @@ sidecar := {
 	"in_mesh": "yes",
 	"mesh_mode": "sidecar",
 }
+
+lost_access := {
+	"subject": "lost-access",
+	"principal": "User:spiffe://cluster.local/ns/shop/sa/checkout",
+	"kafka_cluster": "kafka/events",
+	"permissions": "Write on topic orders",
+	"in_use": false,
+	"workload_count": 0,
+	"workloads": "",
+}

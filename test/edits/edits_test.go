@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/sluice-dev/sluice/cli"
+	"github.com/sluice-dev/sluice/internal/rules/lossfacts"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -223,6 +224,9 @@ func where(findings []verdict.Finding) string {
 
 func TestEachRuleHasAnEdit(t *testing.T) {
 	for _, rule := range policies.Rules() {
+		if rule.ID == lossfacts.Rule {
+			continue // it compares two states of a cluster, so no manifest triggers it
+		}
 		if !slices.ContainsFunc(edits, func(e edit) bool { return e.rule == rule.ID }) {
 			t.Errorf("no edit makes %s find something", rule.ID)
 		}

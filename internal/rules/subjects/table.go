@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
 	"github.com/sluice-dev/sluice/internal/rules/koperatorfacts"
+	"github.com/sluice-dev/sluice/internal/rules/lossfacts"
 	"github.com/sluice-dev/sluice/internal/rules/restfacts"
 	"github.com/sluice-dev/sluice/internal/rules/rolefacts"
 	"github.com/sluice-dev/sluice/internal/rules/tokenfacts"
@@ -86,5 +87,9 @@ var table = []row{
 		ofObject: func(ctx context.Context, in *Input) []facts.Instance {
 			return tokenfacts.OfResource(ctx, in.Home, in.State)
 		},
+	},
+	{ // the reviewer finds these by comparing permissions before and after a change
+		classes: []facts.Class{lossfacts.Class},
+		about:   map[facts.Subject][]string{"lost-access": {"principal", "kafka_cluster"}},
 	},
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/findings"
+	"github.com/sluice-dev/sluice/internal/rules/lossfacts"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -56,7 +57,9 @@ func (p *Pipeline) setAction(finding *verdict.Finding, found *policies.Finding, 
 	named := actions.Rules[rule] == configured || actions.Namespaces[namespace].Rules[rule] == configured
 	unseen := !named && findings.CompareVersions(found.Since, cmp.Or(actions.DenyUpTo, findings.UnsetVersion)) > 0
 	finding.Asked, _ = actions.Of(rule, namespace, found.Recent && unseen)
-	if unseen {
+	// Revoking access is often the purpose of a change, so a broad deny must not block it.
+	revocation := !named && rule == lossfacts.Rule
+	if unseen || revocation {
 		finding.Asked = finding.Asked.AtMost(verdict.ActionWarn)
 	}
 	finding.Action = finding.Asked
@@ -70,6 +73,8 @@ func (p *Pipeline) setAction(finding *verdict.Finding, found *policies.Finding, 
 		finding.NotDenied = key + ": deny does not apply to " + exemption
 	case quiet:
 		finding.NotDenied = key + ": deny does not apply to an info; to deny it, name the rule in actions.rules"
+	case revocation:
+		finding.NotDenied = key + ": deny does not apply to a revocation; to deny it, name the rule in actions.rules"
 	case unseen:
 		finding.NotDenied = fmt.Sprintf("%s: deny does not apply to a rule added in Sluice %s; to deny it, name the rule in actions.rules or set actions.denyUpTo to %[2]q", key, found.Since)
 	}
