@@ -2,11 +2,14 @@ package system
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/system/graph"
+	"github.com/sluice-dev/sluice/internal/system/memo"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -48,7 +51,7 @@ func (s *System) Derive(ctx context.Context, change Change) *System {
 	}
 	applied := slices.Concat(change.Apply, change.Restart)
 	for i := range applied {
-		applied[i].SkipMutators = applied[i].SkipMutators || s.Extent == graph.Running
+		applied[i].SkipMutators = applied[i].SkipMutators || s.Extent == graph.Running && surroundings.KindOf(applied[i].Root) == podKind
 		objects[keyOf(nameOf(&applied[i]))] = &applied[i]
 	}
 	source, placed := s.Source, map[*pipeline.Request]bool{}
@@ -73,6 +76,37 @@ func (s *System) Derive(ctx context.Context, change Change) *System {
 	state := newChangedState(ctx, s.Pipeline, objects, s.Extent == graph.Running)
 	source.Pipeline = s.Pipeline.With(*s.Pipeline.Settings(), surroundings.WithSettings(state, s.Pipeline.Settings().Mesh))
 	next := s.derive(source, state.scopes())
-	next.origin, next.applied, next.restarts = s, applied, len(change.Restart) > 0
+	next.origin, next.applied, next.deleted, next.restarts = s, applied, change.Delete, len(change.Restart) > 0
 	return next
+}
+
+// Update returns the system of a later source of the same cluster, with the same pipeline settings and rules.
+// Objects that have not changed must have the same trees. changed lists where the state differs, and deciding
+// those scopes that can decide a connection.
+func (s *System) Update(ctx context.Context, source Source, changed, deciding []memo.Scope) *System {
+	gone := make(map[*document.Node]bool, len(s.Objects))
+	for i := range s.Objects {
+		gone[s.Objects[i].Root] = true
+	}
+	next := s.derive(source, changed)
+	next.origin, next.changed = s, deciding
+	for i := range source.Objects {
+		next.regroups = next.regroups || !gone[source.Objects[i].Root]
+		delete(gone, source.Objects[i].Root)
+	}
+	next.regroups = next.regroups || len(gone) > 0
+	next.Prepare(ctx)
+	next.pods.Forget(maps.Keys(gone))
+	next.acls.Forget(maps.Keys(gone))
+	next.reviews.Forget(maps.Keys(gone))
+	return next
+}
+
+// Prepare computes all that a comparison with a derived system needs. Errors are left to that comparison.
+func (s *System) Prepare(ctx context.Context) {
+	if network, err := s.Network(ctx); err == nil {
+		network.Prepare(ctx)
+	}
+	s.Inventory(ctx)
+	_, _ = s.objectFindings(ctx)
 }

@@ -64,7 +64,7 @@ func (k objectKey) placeholder() *document.Node {
 // scopes returns where the state differs.
 func (v *changedState) scopes() (all []memo.Scope) {
 	for key := range v.objects {
-		switch all = append(all, memo.Scope{Kind: key.kind, Namespace: key.namespace}); {
+		switch all = append(all, memo.Scope{Kind: key.kind, Namespace: key.namespace, Name: key.name}); {
 		case v.meshes != nil, key.kind.Group == surroundings.ContextExport.Group:
 			return []memo.Scope{memo.Everything}
 		case key.kind == surroundings.NamespaceKind:

@@ -10,7 +10,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/verdict"
 )
 
 // Comparison says what differs between two systems. Each method computes only its own part, and reuses what
@@ -81,24 +80,4 @@ func declared(sel inventory.Selection, inv *inventory.Inventory) (*inventory.Set
 	}
 	err := errors.Join(errors.Join(inv.Unread...), sel.Choose(all), sel.AddRoles(all))
 	return all, cmp.Or(err, all.Hidden, sel.Finish(all))
-}
-
-// Findings returns those that only After has.
-func (c Comparison) Findings(ctx context.Context) (added []verdict.Finding, err error) {
-	before, err := c.Before.Findings(ctx)
-	if err != nil {
-		return nil, err
-	}
-	after, err := c.After.Findings(ctx)
-	// The fingerprint covers the rule, the object and the field, but no position.
-	known := make(map[[2]string]bool, len(before))
-	for i := range before {
-		known[[2]string{before[i].Fingerprint, before[i].Message}] = true
-	}
-	for i := range after {
-		if key := [2]string{after[i].Fingerprint, after[i].Message}; !known[key] {
-			added, known[key] = append(added, after[i]), true
-		}
-	}
-	return added, err
 }

@@ -12,5 +12,6 @@
 //   - graph connects the clients and servers.
 //   - inventory has the Kafka clusters and their ACL sources.
 //   - aclquery answers can-i, who-can and the other questions about them.
+//   - watched keeps the source of a live cluster current, for the reviewer.
 //   - memo lets a derived system reuse what a change cannot affect.
 package system

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/system/memo"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // ForRules returns a request with what the rules need to know beyond its object: the blocked connections,
@@ -21,32 +22,75 @@ func (s *System) ForRules(ctx context.Context, request pipeline.Request) (pipeli
 	if err != nil {
 		return request, err
 	}
-	request.Endings = network.Endings(ctx)
-	if slices.ContainsFunc(slices.Concat(s.Objects, s.Context), func(one pipeline.Request) bool {
-		return one.Root.At("metadata", "annotations", restapi.Annotation) != nil
-	}) {
-		s.Inventory(ctx)
-		request.Roles = s.RESTRoles(ctx, "")
-	}
+	request.Endings, request.Roles = network.Endings(ctx), s.compiledRoles(ctx)
 	return request, ctx.Err()
+}
+
+// compiledRoles returns nil unless a policy was compiled from Roles.
+func (s *System) compiledRoles(ctx context.Context) restserver.Resolver {
+	isCompiled := func(one pipeline.Request) bool {
+		return one.Root.At("metadata", "annotations", restapi.Annotation) != nil
+	}
+	if !slices.ContainsFunc(s.Objects, isCompiled) && !slices.ContainsFunc(s.Context, isCompiled) {
+		return nil
+	}
+	s.Inventory(ctx)
+	return s.RESTRoles(ctx, "")
+}
+
+// Finding is a finding in a system.
+type Finding struct {
+	verdict.Finding
+	// Home is the object whose review gave it, or the owner of that pod.
+	Home verdict.Object
+	// Blocked is set if it is about a connection.
+	Blocked *graph.Blocked
 }
 
 // review holds findings, or why the rules could not be evaluated.
 type review struct {
-	findings []verdict.Finding
+	findings []Finding
 	err      error
 }
 
-// Findings evaluates the rules on the objects under review, as sluice check does.
-func (s *System) Findings(ctx context.Context) ([]verdict.Finding, error) {
-	if s.findings != nil {
-		return s.findings.findings, s.findings.err
+func (r *review) add(other review) {
+	r.findings, r.err = append(r.findings, other.findings...), errors.Join(r.err, other.err)
+}
+
+func reviewOf(request *pipeline.Request, blocked *graph.Blocked, findings []verdict.Finding, err error) review {
+	home, found := nameOf(request), review{err: err}
+	if home.Kind == podKind.Name && workload.ControllerOf(request.Root) != nil {
+		home = workload.OwnerOf(request.Root)
 	}
-	shared, err := s.ForRules(ctx, pipeline.Request{})
+	for i := range findings {
+		found.findings = append(found.findings, Finding{findings[i], home, blocked})
+	}
+	return found
+}
+
+// Findings evaluates the rules on the objects under review, as sluice check does.
+func (s *System) Findings(ctx context.Context) ([]Finding, error) {
+	network, err := s.Network(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if roles := shared.Roles; roles != nil {
+	findings, err := s.objectFindings(ctx)
+	all := review{slices.Clip(findings), err}
+	for _, connections := range network.Endings(ctx) {
+		for _, one := range connections {
+			all.add(s.evaluate(ctx, &graph.Blocked{Connection: one}))
+		}
+	}
+	return all.findings, all.err
+}
+
+// objectFindings returns the findings apart from those about connections.
+func (s *System) objectFindings(ctx context.Context) ([]Finding, error) {
+	if s.findings != nil {
+		return s.findings.findings, s.findings.err
+	}
+	shared := pipeline.Request{Endings: pipeline.BlockedConnections{}}
+	if roles := s.compiledRoles(ctx); roles != nil {
 		shared.Roles = func(server *restserver.Server, api *restapi.API, stored *restapi.Policy) (*kafkaroles.RESTResult, error) {
 			s.recorder.Note(memo.Everything)
 			return roles(server, api, stored)
@@ -56,21 +100,31 @@ func (s *System) Findings(ctx context.Context) ([]verdict.Finding, error) {
 		shared.Policies = s.tracked.State
 	}
 	s.findings = &review{}
-	for _, request := range s.Objects {
-		root := request.Root
-		compute := func() review {
+	for i := range s.Objects {
+		s.findings.add(s.reviews.Get(s.Objects[i].Root, func() review {
+			request := s.Objects[i]
 			if request.Endings, request.Roles, request.Policies = shared.Endings, shared.Roles, shared.Policies; !request.SkipMutators {
-				request.Root = root.Copy()
+				request.Root = request.Root.Copy()
 			}
 			result, err := s.tracked.Review(ctx, request)
-			return review{result.Verdict.Findings, err}
-		}
-		table := s.reviews
-		if shared.Endings[nameOf(&request)] != nil { // they depend on other objects than those that it looks up
-			table = nil
-		}
-		one := table.Get(root, compute)
-		s.findings.findings, s.findings.err = append(s.findings.findings, one.findings...), errors.Join(s.findings.err, one.err)
+			return reviewOf(&request, nil, result.Verdict.Findings, err)
+		}))
 	}
 	return s.findings.findings, s.findings.err
+}
+
+// evaluate runs the rules on a connection, with the waivers of the object that it is reported on.
+func (s *System) evaluate(ctx context.Context, blocked *graph.Blocked) review {
+	instance := *blocked.Connection
+	request := pipeline.Request{Root: instance.Root, Namespace: instance.Name.Namespace}
+	for i := 0; request.Root == nil && i < len(s.Objects); i++ {
+		if object := &s.Objects[i]; nameOf(object) == instance.Name || workload.OwnerOf(object.Root) == instance.Name {
+			request.Root = object.Root
+		}
+	}
+	if instance.Root = request.Root; request.Root == nil {
+		return review{}
+	}
+	findings, err := s.Pipeline.Evaluate(ctx, request, &instance)
+	return reviewOf(&request, blocked, findings, err)
 }

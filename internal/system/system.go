@@ -48,10 +48,12 @@ type System struct {
 	acls     *inventory.Memo
 	reviews  *memo.Table[review]
 	// origin is the system that this one was derived from until the graph is built, by a change of these scopes.
-	origin   *System
-	changed  []memo.Scope
-	applied  []pipeline.Request
-	restarts bool
+	origin  *System
+	changed []memo.Scope
+	applied []pipeline.Request
+	deleted []verdict.Object
+	// restarts is true if pods restart, and regroups if objects differ in other scopes than changed.
+	restarts, regroups bool
 
 	network   *graph.Network
 	failure   error
@@ -81,7 +83,7 @@ func (s *System) Network(ctx context.Context) (*graph.Network, error) {
 		before, _ = s.origin.Network(ctx) // without it, nothing is reused
 		s.origin = nil
 	}
-	if before != nil && !s.restarts && s.pods.Intact() {
+	if before != nil && !s.restarts && !s.regroups && s.pods.Intact() {
 		s.network = before.WithPolicies(ctx, s.tracked, s.applied, s.changed)
 	}
 	if s.network == nil {
@@ -104,9 +106,12 @@ func (s *System) traced(objects []pipeline.Request) []pipeline.Request {
 	for _, object := range objects {
 		// Admission cannot fix the connections that are blocked in part of a mesh.
 		object.SkipMutators = object.SkipMutators || s.Extent == graph.Part
-		if s.Extent != graph.Running || surroundings.KindOf(object.Root) != surroundings.Job { // its pods stand for it
-			all = append(all, object)
+		switch kind := surroundings.KindOf(object.Root); {
+		case s.Extent != graph.Running:
+		case kind == surroundings.Job && object.SkipMutators, kind.Group == kafkaroles.RoleKind.Group: // a listed Job's pods stand for it
+			continue
 		}
+		all = append(all, object)
 	}
 	return all
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -128,9 +127,9 @@ func summary(t *testing.T, c system.Comparison) (lines []string) {
 			lines = append(lines, fmt.Sprintln("permissions", one.Cluster, one.Changes))
 		}
 	}
-	added, failed := c.Findings(t.Context())
+	effect, failed := c.Effect(t.Context())
 	all, _ := c.After.Findings(t.Context())
-	for kind, findings := range map[string][]verdict.Finding{"new": added, "finding": all} {
+	for kind, findings := range map[string][]system.Finding{"new": effect.Added, "fixed": effect.Fixed, "finding": all} {
 		for i := range findings {
 			lines = append(lines, fmt.Sprintln(kind, findings[i].Rule, findings[i].Object, findings[i].Message))
 		}

@@ -22,7 +22,9 @@ const AppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration"
 // few objects concern Kafka or ZooKeeper.
 type Object struct {
 	metav1.ObjectMeta
-	packed []byte
+	// MentionsSluice is true if it has one of Sluice's API groups, labels or annotations, or any text like them.
+	MentionsSluice bool
+	packed         []byte
 
 	once sync.Once
 	root *document.Node
@@ -37,8 +39,9 @@ func Pack(object *unstructured.Unstructured) (*Object, error) {
 		return nil, fmt.Errorf("%s %s/%s: %w", object.GetKind(), object.GetNamespace(), object.GetName(), err)
 	}
 	return &Object{
-		ObjectMeta: metav1.ObjectMeta{Name: object.GetName(), Namespace: object.GetNamespace(), ResourceVersion: object.GetResourceVersion()},
-		packed:     bytes.Clone(s2.Encode(nil, text)),
+		ObjectMeta:     metav1.ObjectMeta{Name: object.GetName(), Namespace: object.GetNamespace(), ResourceVersion: object.GetResourceVersion()},
+		MentionsSluice: bytes.Contains(text, []byte("sluice.dev")),
+		packed:         bytes.Clone(s2.Encode(nil, text)),
 	}, nil
 }
 

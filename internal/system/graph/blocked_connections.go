@@ -33,15 +33,19 @@ var (
 // Endings traces the connections from the workloads under review to Kafka and ZooKeeper, and
 // returns the blocked ones.
 func (n *Network) Endings(ctx context.Context) pipeline.BlockedConnections {
-	all := &blockedCollector{pipeline.BlockedConnections{}, map[blockedKey]*objects.Connection{}}
-	n.quiet = make(map[*workloadPods]bool, len(n.Members))
-	for _, member := range n.Members {
+	return n.blocked(ctx, n.Members).BlockedConnections
+}
+
+// blocked is like Endings, but only traces the configured addresses of some members.
+func (n *Network) blocked(ctx context.Context, members []*Member) *blockedCollector {
+	all := &blockedCollector{pipeline.BlockedConnections{}, map[blockedKey]*objects.Connection{}, map[*objects.Connection]dial{}}
+	for _, member := range members {
 		if ctx.Err() != nil {
-			return nil
+			return &blockedCollector{}
 		}
 		// A ConfigMap that no workload uses may have no client at all.
 		if member.underReview && !member.patched && member.Object.Kind != "ConfigMap" && !n.runsController(member) {
-			n.quiet[member.read] = n.worksPlainly(ctx, member) || !n.addBlocked(ctx, all, member)
+			n.addBlocked(ctx, all, member)
 		}
 	}
 	n.addBlockedOperated(ctx, all)
@@ -49,11 +53,11 @@ func (n *Network) Endings(ctx context.Context) pipeline.BlockedConnections {
 	n.addBlockedByMove(ctx, all)
 	n.addObstacles(ctx, all)
 	n.addBlockedIngress(ctx, all.BlockedConnections)
-	return all.BlockedConnections
+	return all
 }
 
-// addBlocked adds the blocked connections to the addresses in a member's config, and reports whether it has any.
-func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member *Member) (added bool) {
+// addBlocked adds the blocked connections to the addresses in a member's config.
+func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member *Member) {
 	replication, replicates := n.replicationAddress(ctx, member)
 	record := func(to links.Address, one *links.Connection, depends objects.Dependency) {
 		hop := reportableHop(member, one)
@@ -70,7 +74,7 @@ func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member 
 		if hop.Code == verdict.LinkNetworkPolicy && !member.isApplication() || replicates && to == replication && objects.Ending(one) != nil {
 			found.Kind = objects.NodeClient
 		}
-		added = true
+		all.dials[found] = dial{member, to}
 		all.add(found, hop)
 	}
 	addresses := n.configuredAddresses(ctx, member, true)
@@ -92,7 +96,6 @@ func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member 
 			}
 		}
 	}
-	return added
 }
 
 // isSpare reports whether a bootstrap address fails to resolve while another of the same setting does
@@ -109,6 +112,13 @@ func isSpare(c *links.Connection, all []*links.Connection) bool {
 type blockedCollector struct {
 	pipeline.BlockedConnections
 	first map[blockedKey]*objects.Connection
+	// dials has the origin of those that start at a configured address.
+	dials map[*objects.Connection]dial
+}
+
+type dial struct {
+	from *Member
+	to   links.Address
 }
 
 type blockedKey struct {

@@ -2,6 +2,7 @@ package graph
 
 import (
 	"context"
+	"crypto/sha256"
 	"fmt"
 	"slices"
 	"strconv"
@@ -145,6 +146,8 @@ func (c *classifier) named(name string) string {
 var (
 	ignoredInPod       = []string{"containers", "initContainers", "volumes", "serviceAccount", "serviceAccountName", "nodeName", "hostname", "affinity", "tolerations"}
 	ignoredInContainer = []string{"name", "image", "command", "args", "env", "envFrom", "resources", "volumeMounts", "ports", "livenessProbe", "readinessProbe", "startupProbe"}
+	// ignoredInProxy are the variables in which the injector describes the workload.
+	ignoredInProxy = []string{"ISTIO_META_WORKLOAD_NAME", "ISTIO_META_OWNER", "ISTIO_META_APP_CONTAINERS", "ISTIO_META_POD_PORTS", "ISTIO_KUBE_APP_PROBERS", "ISTIO_PROMETHEUS_ANNOTATIONS"}
 )
 
 // classOf returns a text that is equal for equal clients.
@@ -160,19 +163,37 @@ func (c *classifier) classOf(m *Member) string {
 	}
 	for _, label := range m.Pod.At("metadata", "labels").Entries() {
 		value := label.Value
-		if !strings.Contains(label.Key, "istio") && !strings.Contains(label.Key, "sluice") {
+		if !isForMesh(label.Key) {
 			value = c.named(value)
 		}
 		key = append(append(append(append(key, label.Key...), '='), value...), ',')
 	}
-	key = appendFields(key, m.Pod.At("metadata", "annotations"), nil)
+	if m.read.shape == nil {
+		sum := sha256.Sum256(shapeOf(m))
+		m.read.shape = sum[:]
+	}
+	return string(append(key, m.read.shape...))
+}
+
+// shapeOf returns the part of a class that no policy has a say in.
+func shapeOf(m *Member) (key []byte) {
+	for _, annotation := range m.Pod.At("metadata", "annotations").Entries() {
+		if isForMesh(annotation.Key) {
+			key = annotation.AppendJSON(append(key, annotation.Key...))
+		}
+	}
 	spec := m.Pod.Get("spec")
 	key = appendFields(key, spec, ignoredInPod)
 	containers := slices.Concat(spec.Get("initContainers").Items(), spec.Get("containers").Items())
 	key = strconv.AppendInt(key, int64(len(spec.Get("initContainers").Items())), 10)
 	for _, container := range containers {
 		if name := container.Get("name").Text(); mesh.IsInjected(container) || name == mesh.GateContainer {
-			key = appendFields(key, container, []string{"volumeMounts"})
+			key = appendFields(key, container, []string{"volumeMounts", "env", "resources"})
+			for _, variable := range container.Get("env").Items() {
+				if !slices.Contains(ignoredInProxy, variable.Get("name").Text()) {
+					key = variable.AppendJSON(key)
+				}
+			}
 		} else {
 			key = appendFields(key, container, ignoredInContainer)
 		}
@@ -188,7 +209,13 @@ func (c *classifier) classOf(m *Member) string {
 		key = fmt.Appendln(key, to, usage.Protocol, slices.Index(containers, usage.Container),
 			security.TLS, security.SASL, security.Certificate, security.Mechanism, security.Unread, security.TLSHint, security.SASLHint)
 	}
-	return string(key)
+	return key
+}
+
+// isForMesh reports whether Istio or Sluice may read a label or annotation without being told to. The
+// canonical name and revision only appear in telemetry.
+func isForMesh(key string) bool {
+	return (strings.Contains(key, "istio") || strings.Contains(key, "sluice")) && !strings.HasPrefix(key, "service.istio.io/canonical-")
 }
 
 func appendFields(key []byte, mapping *document.Node, ignored []string) []byte {

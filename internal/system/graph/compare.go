@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -21,6 +22,8 @@ type Change struct {
 	Before mesh.Answer
 	// Restarted is the member whose restart causes the change, if pods restart.
 	Restarted *Member
+	// Equal lists the other clients that it stands for in an Impact.
+	Equal []verdict.Object
 }
 
 // Breaks reports whether the connection fails, and was not known to fail before.
@@ -98,6 +101,9 @@ type outcome struct {
 	// namespaces lists those whose policies can decide it, apart from the client's and the mesh's root. It is nil
 	// if they are not known.
 	namespaces []string
+	// server is the object that runs or describes the servers, or nil, and port the one that they listen on.
+	server *document.Node
+	port   int
 }
 
 func outcomeAt(all []outcome, to links.Address) outcome {
@@ -114,6 +120,7 @@ type traced struct {
 	// byClass holds those of equal clients, and classes tells them apart.
 	byClass map[string][]outcome
 	classes *classifier
+	classOf map[*Member]string
 	sites   *multicluster.Mesh
 	// origin is set if the network was derived from one that differs only in the policies of the namespaces in
 	// changed. If accounts is not nil, those differ only in whether they list these service accounts.
@@ -125,7 +132,7 @@ type traced struct {
 
 func (n *Network) tracing() *traced {
 	if n.traced == nil {
-		n.traced = &traced{members: maps.Collect(n.keyedMembers()), outcomes: map[*Member][]outcome{}, byClass: map[string][]outcome{}}
+		n.traced = &traced{members: maps.Collect(n.keyedMembers()), outcomes: map[*Member][]outcome{}, byClass: map[string][]outcome{}, classOf: map[*Member]string{}}
 	}
 	return n.traced
 }
@@ -133,18 +140,6 @@ func (n *Network) tracing() *traced {
 // isPlainClient reports whether a member's connections only depend on its own workload.
 func (n *Network) isPlainClient(member *Member) bool {
 	return member.read != nil && member.operated == nil && member.Doubt == "" && member.isApplication() && !n.runsController(member)
-}
-
-// worksPlainly reports whether a comparison has shown that no rule can report a member's connections.
-func (n *Network) worksPlainly(ctx context.Context, member *Member) bool {
-	if n.traced == nil || !n.isPlainClient(member) {
-		return false
-	}
-	if n.isSpared(member) && n.traced.origin.quiet != nil {
-		return n.traced.origin.quiet[member.read]
-	}
-	all := n.outcomesOf(ctx, member, n.traced.hasFew())
-	return len(all) > 0 && !slices.ContainsFunc(all, func(one outcome) bool { return !one.plain })
 }
 
 // outcomesOf returns those of a member, which may be nil. Unless alone is set, it only traces what no other
@@ -163,10 +158,7 @@ func (n *Network) outcomesOf(ctx context.Context, member *Member, alone bool) []
 				break
 			}
 		}
-		if t.classes == nil {
-			t.classes = n.newClassifier(ctx)
-		}
-		class := t.classes.classOf(member)
+		class := n.classOf(ctx, member)
 		if all, known = t.byClass[class]; !known {
 			all = n.traceOutcomes(ctx, member)
 			t.byClass[class] = all
@@ -176,8 +168,27 @@ func (n *Network) outcomesOf(ctx context.Context, member *Member, alone bool) []
 	return all
 }
 
+// Prepare traces all members, so that a derived network need not.
+func (n *Network) Prepare(ctx context.Context) {
+	for _, member := range n.tracing().members {
+		n.outcomesOf(ctx, member, n.traced.hasFew())
+	}
+	n.traced.origin, n.traced.inherited, n.traced.accounts = nil, nil, nil
+}
+
+func (n *Network) classOf(ctx context.Context, member *Member) string {
+	t := n.tracing()
+	if t.classes == nil {
+		t.classes = n.newClassifier(ctx)
+	}
+	if t.classOf[member] == "" {
+		t.classOf[member] = t.classes.classOf(member)
+	}
+	return t.classOf[member]
+}
+
 // hasFew reports whether so few clients can have changed that tracing each costs less than finding the equal ones.
-func (t *traced) hasFew() bool { return t.accounts != nil && len(t.accounts) <= 16 }
+func (t *traced) hasFew() bool { return len(t.accounts) > 0 && len(t.accounts) <= 16 }
 
 func (t *traced) affects(member *Member, all []outcome) bool {
 	isChanged := func(namespace string) bool { return namespace == "" || slices.Contains(t.changed, namespace) }
@@ -191,7 +202,7 @@ func (n *Network) traceOutcomes(ctx context.Context, member *Member) (all []outc
 		c, _ := n.Connect(ctx, member, to.Host, to.Port) // an error leaves the principal unknown
 		if !member.onlyAdvertises(c.Connection) {
 			plain := c.Answer == mesh.Yes && c.Guessed() == nil && (c.Next == nil || c.Next.Guessed() == nil)
-			all = append(all, outcome{to, c.Answer, isProtected(c), plain, n.namespacesOf(ctx, c.Connection)})
+			all = append(all, outcome{to, c.Answer, isProtected(c), plain, n.namespacesOf(ctx, c.Connection), n.sources[c.Server].Root, c.Port})
 		}
 	}
 	return all

@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/kube/objectref"
+	"github.com/sluice-dev/sluice/internal/rules/reviewed"
 	"github.com/sluice-dev/sluice/internal/system/memo"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/links"
@@ -15,9 +16,9 @@ import (
 )
 
 // localKinds only decide the connections from or to their own namespace, or none at all.
-var localKinds = []surroundings.Kind{
-	surroundings.AuthorizationPolicy, kafkaroles.RoleKind, kafkaroles.BindingKind, surroundings.PeerAuthentication, surroundings.NetworkPolicy,
-}
+var localKinds = append([]surroundings.Kind{
+	surroundings.AuthorizationPolicy, kafkaroles.RoleKind, kafkaroles.BindingKind, surroundings.PeerAuthentication, surroundings.NetworkPolicy, reviewed.Pod,
+}, reviewed.Workloads...)
 
 // WithPolicies returns a network that shares the members of n, or nil unless only AuthorizationPolicies and Roles
 // have changed. The caller knows that no member was read from those.
@@ -44,6 +45,9 @@ func (n *Network) WithPolicies(ctx context.Context, p *pipeline.Pipeline, applie
 // DerivesFrom lets the network reuse the outcomes of an earlier one that the changed objects cannot affect.
 func (n *Network) DerivesFrom(ctx context.Context, before *Network, changed []memo.Scope) {
 	t, local := n.tracing(), true
+	if !slices.Equal(n.otherReads(), before.otherReads()) {
+		return
+	}
 	for _, scope := range changed {
 		if !slices.Contains(localKinds, scope.Kind) || scope.Namespace == "" {
 			return
@@ -64,6 +68,16 @@ func (n *Network) DerivesFrom(ctx context.Context, before *Network, changed []me
 			t.inherited[member.read] = member
 		}
 	}
+}
+
+// otherReads returns the workloads that are more than clients. They can decide the connections of any namespace.
+func (n *Network) otherReads() (all []*workloadPods) {
+	for _, member := range n.Members {
+		if member.read != nil && !n.isPlainClient(member) {
+			all = append(all, member.read)
+		}
+	}
+	return all
 }
 
 // isSpared reports whether a member is known to have the connections that it has in the origin.

@@ -60,8 +60,6 @@ type Network struct {
 	move *move
 	// traced is nil until the network is compared with another.
 	traced *traced
-	// quiet marks the workloads for which Endings has found nothing to report.
-	quiet map[*workloadPods]bool
 }
 
 // Member is a workload in a Network.
@@ -173,7 +171,7 @@ func (n *Network) addMembers(ctx context.Context, all []definition, known *Memo)
 
 // useState computes all that does not follow from the members alone.
 func (n *Network) useState(ctx context.Context, p *pipeline.Pipeline) {
-	n.pipeline, n.state, n.controllerLinks, n.traced, n.quiet = p, p.State(), nil, nil, nil
+	n.pipeline, n.state, n.controllerLinks, n.traced = p, p.State(), nil, nil
 	n.listeners, n.failedStartups = map[*links.Server][]pods.ClientListener{}, map[*links.Server]*startupFailure{}
 	switch n.extent {
 	case Part:
@@ -244,6 +242,9 @@ func (n *Network) add(ctx context.Context, one *definition, known *Memo) error {
 	// The steps that follow complete these for one network.
 	end, client, server := new(*read.server.End), new(*read.client), new(*read.server)
 	client.End, client.Dials, server.End = end, slices.Clone(client.Dials), end
+	if n.extent == Running {
+		n.reviewed[end.Object] = underReview // a pod has the name of its owner
+	}
 	end.Doubt, server.Definition, server.Definitions = one.doubt, one.index, one.count
 	n.servers, n.sources[server] = append(n.servers, server), request
 	if read.node != nil {
@@ -259,6 +260,8 @@ type workloadPods struct {
 	server *links.Server
 	node   *topology.Node
 	err    error
+	// shape caches the part of its class that only depends on the pod.
+	shape []byte
 }
 
 // Memo lets networks share the workloads that they have in common.
@@ -276,7 +279,7 @@ func (n *Network) readPods(ctx context.Context, request pipeline.Request) *workl
 	if n.extent == Running {
 		end.AsItRuns()
 	}
-	return &workloadPods{links.NewClient(ctx, end, w, p.State()), server, topology.NodeOf(ctx, w, p.State()), err}
+	return &workloadPods{client: links.NewClient(ctx, end, w, p.State()), server: server, node: topology.NodeOf(ctx, w, p.State()), err: err}
 }
 
 // nameIn identifies an object, defaulting its namespace to the given one.

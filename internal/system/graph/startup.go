@@ -52,7 +52,7 @@ type startupFailure struct {
 // ConfigMap may have changed since.
 func (n *Network) startupFailure(ctx context.Context, server *links.Server) *startupFailure {
 	failure, checked := n.failedStartups[server]
-	if checked || n.nodes[server] == nil || n.extent == Running {
+	if checked || n.nodes[server] == nil || n.extent == Running && n.sources[server].SkipMutators {
 		return failure
 	}
 	request, p := n.sources[server], n.pipeline

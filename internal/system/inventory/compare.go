@@ -28,6 +28,9 @@ type Difference struct {
 	Notes []error
 }
 
+// ErrSameAsRead is part of the error of a comparison that finds no difference, and has doubts.
+var ErrSameAsRead = errors.New("the ACLs that could be read give the same permissions, but other differences cannot be ruled out")
+
 // Compare returns the difference between two sets. It reports none only if nothing that is unknown could be one.
 // traffic marks the permissions that are lost, and may be nil.
 func (sel *Selection) Compare(before, after *Set, traffic *aclusage.Traffic) (*Difference, error) {
@@ -63,7 +66,7 @@ func (sel *Selection) Compare(before, after *Set, traffic *aclusage.Traffic) (*D
 			d.Notes = append(d.Notes, fmt.Errorf("this counts the Roles as declared, but %w", why))
 		}
 	case len(unknown) > 0:
-		return nil, errors.Join(append(Limited(unknown), errors.New("the ACLs that could be read give the same permissions, but other differences cannot be ruled out"))...)
+		return nil, errors.Join(append(Limited(unknown), ErrSameAsRead)...)
 	}
 	return d, nil
 }

@@ -4,6 +4,7 @@ package memo
 
 import (
 	"context"
+	"iter"
 	"maps"
 	"slices"
 	"sync"
@@ -12,10 +13,11 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Scope is the objects of one kind in one namespace. For a Namespace, that is its own name.
+// Scope is the objects of one kind in one namespace, or one of them if Name is set. For a Namespace, the
+// namespace is its own name.
 type Scope struct {
-	Kind      surroundings.Kind
-	Namespace string
+	Kind            surroundings.Kind
+	Namespace, Name string
 }
 
 // Everything is a scope that overlaps all others.
@@ -24,7 +26,8 @@ var Everything = Scope{Namespace: anywhere}
 const anywhere = "*"
 
 func (s Scope) overlaps(other Scope) bool {
-	return s == Everything || other == Everything || s == other || s.Kind == other.Kind && (s.Namespace == anywhere || other.Namespace == anywhere)
+	return s == Everything || other == Everything || s.Kind == other.Kind &&
+		(s.Namespace == other.Namespace || s.Namespace == anywhere || other.Namespace == anywhere) && (s.Name == other.Name || s.Name == "" || other.Name == "")
 }
 
 // Recorder is a view of cluster state that notes its lookups for the Table that is computing a result. The
@@ -57,32 +60,38 @@ func (r *Recorder) Unwrap() surroundings.Surroundings { return r.Surroundings }
 
 // Namespace implements surroundings.Surroundings, as do the methods below.
 func (r *Recorder) Namespace(ctx context.Context, name string) (surroundings.Namespace, surroundings.Knowledge) {
-	r.Note(Scope{surroundings.NamespaceKind, name})
+	r.Note(Scope{Kind: surroundings.NamespaceKind, Namespace: name})
 	return r.Surroundings.Namespace(ctx, name)
 }
 
-// ConfigMap depends on all ConfigMaps of the namespace.
+// ConfigMap depends on that ConfigMap.
 func (r *Recorder) ConfigMap(ctx context.Context, namespace, name string) (surroundings.ConfigMap, surroundings.Knowledge) {
-	r.Note(Scope{surroundings.ConfigMapKind, namespace})
+	r.Note(Scope{surroundings.ConfigMapKind, namespace, name})
 	return r.Surroundings.ConfigMap(ctx, namespace, name)
 }
 
-// Object depends on all objects of the kind in the namespace.
+// Object depends on that object.
 func (r *Recorder) Object(ctx context.Context, kind surroundings.Kind, namespace, name string) (surroundings.Object, surroundings.Knowledge) {
-	r.Note(Scope{kind, namespace})
+	r.Note(Scope{kind, namespace, name})
 	return r.Surroundings.Object(ctx, kind, namespace, name)
 }
 
-// Objects does too.
+// Objects depends on all objects of the kind in the namespace.
 func (r *Recorder) Objects(ctx context.Context, kind surroundings.Kind, namespace string) ([]surroundings.Object, bool) {
-	r.Note(Scope{kind, namespace})
+	r.Note(Scope{Kind: kind, Namespace: namespace})
 	return r.Surroundings.Objects(ctx, kind, namespace)
 }
 
-// NamespacesWith depends on all objects of the kind.
+// NamespacesWith depends on the objects with that name in all namespaces.
 func (r *Recorder) NamespacesWith(kind surroundings.Kind, name string) []string {
-	r.Note(Scope{kind, anywhere})
+	r.Note(Scope{kind, anywhere, name})
 	return r.Surroundings.NamespacesWith(kind, name)
+}
+
+// PodsWith depends on all pods of the namespace.
+func (r *Recorder) PodsWith(ctx context.Context, namespace string, labels []string) ([]surroundings.Object, bool) {
+	r.Note(Scope{Kind: surroundings.Kind{Name: "Pod"}, Namespace: namespace})
+	return surroundings.PodsWith(ctx, r.Surroundings, namespace, labels)
 }
 
 // Table holds one result for each object. It is not safe for concurrent use. A nil Table holds nothing.
@@ -150,4 +159,11 @@ func (t *Table[T]) Watch(compute func()) {
 func (t *Table[T]) Intact() bool {
 	origin := t.origin
 	return origin != nil && len(t.all()) == len(origin.all())
+}
+
+// Forget drops the results for objects that are gone.
+func (t *Table[T]) Forget(objects iter.Seq[*document.Node]) {
+	for object := range objects {
+		delete(t.all(), object)
+	}
 }

@@ -81,7 +81,7 @@ func (p *Pipeline) waiversFor(root, pod *document.Node, object verdict.Object, l
 func namesOf(root *document.Node) []string {
 	names := []string{root.At("metadata", "name").Text()}
 	if controller := workload.ControllerOf(root); controller != nil {
-		names = append(names, controller.Get("name").Text())
+		names = append(names, controller.Get("name").Text(), workload.OwnerOf(root).Name)
 	}
 	return names
 }

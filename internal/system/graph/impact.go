@@ -1,0 +1,185 @@
+package graph
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// Impact is a comparison in which one client stands for the equal ones in its namespace.
+type Impact struct {
+	Changes []Change
+	// Blocked holds the connections that the rules get in the later network only. Unreported has those that break
+	// for a reason which the rules for pods and Services report.
+	Blocked, Unreported []*Blocked
+}
+
+// Blocked is a connection for the rules.
+type Blocked struct {
+	*objects.Connection
+	// Equal lists the other clients that it stands for.
+	Equal []verdict.Object
+	// Server holds the client's own pods if they are brokers, controllers or ZooKeeper servers.
+	Server *links.Server
+	// New is true if the client did not have the address before.
+	New bool
+}
+
+// sample is the members that an Impact traces.
+type sample struct {
+	before, after []*Member
+	earlier       map[*Member]*Member
+	equal         map[*Member][]verdict.Object
+}
+
+// ImpactOf compares two networks. A client stands only for itself if alone is true for its object.
+func ImpactOf(ctx context.Context, before, after *Network, alone func(root *document.Node) bool) *Impact {
+	s := after.sample(ctx, before, alone)
+	impact, known := &Impact{}, map[blockedID]bool{}
+	for id := range before.blocked(ctx, s.before).all() {
+		known[id] = true
+	}
+	found, reported := after.blocked(ctx, s.after), map[*links.End]bool{}
+	for id, one := range found.all() {
+		from := found.dials[one]
+		if reported[one.From] = true; known[id] {
+			continue
+		}
+		isNew := from.from != nil && outcomeAt(before.outcomesOf(ctx, s.earlier[from.from], false), from.to).answer == ""
+		impact.Blocked, known[id] = append(impact.Blocked, after.newBlocked(one, s.equal[from.from], isNew)), true
+	}
+	for _, member := range s.after {
+		changes := after.changesOf(ctx, member, before.outcomesOf(ctx, s.earlier[member], false))
+		for i := range changes {
+			change := &changes[i]
+			change.Equal = s.equal[member]
+			if objects.Ending(change.Connection.Connection) != nil && !reported[member.End] && member.underReview && (change.Breaks() || change.Before == "" && member.isApplication()) {
+				one := &objects.Connection{Home: facts.Home{Object: surroundings.Object{Root: member.In.Root}, Name: member.Named()}, Connection: change.Connection.Connection, Kind: member.kind}
+				impact.Unreported = append(impact.Unreported, after.newBlocked(one, change.Equal, change.Before == ""))
+			}
+		}
+		impact.Changes = append(impact.Changes, changes...)
+	}
+	return impact
+}
+
+func (n *Network) newBlocked(one *objects.Connection, equal []verdict.Object, isNew bool) *Blocked {
+	own := *one
+	own.Merged, own.Others = nil, 0
+	blocked := &Blocked{Connection: &own, Equal: equal, New: isNew}
+	if own.Obstacle == "" && own.From.Pod != nil {
+		if at := slices.IndexFunc(n.servers, func(server *links.Server) bool { return server.Pod == own.From.Pod && len(server.Ports) > 0 }); at >= 0 {
+			blocked.Server = n.servers[at]
+		}
+	}
+	return blocked
+}
+
+// sample leaves out the clients whose connections end as they did, and all but one of those that change alike.
+func (n *Network) sample(ctx context.Context, before *Network, alone func(root *document.Node) bool) *sample {
+	s := &sample{earlier: map[*Member]*Member{}, equal: map[*Member][]verdict.Object{}}
+	t, first := n.tracing(), map[string]*Member{}
+	for key, member := range n.keyedMembers() {
+		earlier := before.tracing().members[key]
+		if n.isPlainClient(member) {
+			if t.origin == before && n.isSpared(member) {
+				continue
+			}
+			was, is := before.outcomesOf(ctx, earlier, false), n.outcomesOf(ctx, member, t.hasFew())
+			if slices.EqualFunc(was, is, func(a, b outcome) bool { return a.to == b.to && a.answer == b.answer && a.plain == b.plain }) {
+				continue
+			}
+			if !t.hasFew() && !alone(member.In.Root) {
+				class := n.classOf(ctx, member)
+				for _, one := range was {
+					class += one.to.Host + strconv.Itoa(one.to.Port) + string(one.answer) + strconv.FormatBool(one.plain)
+				}
+				if head := first[class]; head != nil {
+					s.equal[head] = append(s.equal[head], member.Named())
+					continue
+				}
+				first[class] = member
+			}
+		}
+		if s.after, s.earlier[member] = append(s.after, member), earlier; earlier != nil {
+			s.before = append(s.before, earlier)
+		}
+	}
+	return s
+}
+
+// blockedID is equal in two networks if a connection is blocked in the same sense, whatever the reason.
+type blockedID struct {
+	from, server verdict.Object
+	called, to   string
+	fails        bool
+	depends      objects.Dependency
+	obstacle     links.Obstacle
+}
+
+// all yields each connection, also those that were merged, in a fixed order.
+func (e *blockedCollector) all() iter.Seq2[blockedID, *objects.Connection] {
+	return func(yield func(blockedID, *objects.Connection) bool) {
+		for _, home := range slices.SortedFunc(maps.Keys(e.BlockedConnections), func(a, b verdict.Object) int { return cmp.Compare(a.String(), b.String()) }) {
+			for _, head := range e.BlockedConnections[home] {
+				for one := head; one != nil; one = one.Merged {
+					if one.Name == (verdict.Object{}) {
+						one.Home = head.Home
+					}
+					if !yield(e.idOf(one), one) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+func (e *blockedCollector) idOf(one *objects.Connection) blockedID {
+	id := blockedID{from: one.From.Object, called: one.From.Called, to: one.To, fails: objects.Ending(one.Connection) != nil, depends: one.DependsOn, obstacle: one.Obstacle}
+	if from, ok := e.dials[one]; ok { // To may be an advertised address
+		id.from, id.to = from.from.Named(), from.to.Host+":"+strconv.Itoa(from.to.Port)
+	} else if one.Obstacle != "" {
+		id.server = one.Server.Object
+	}
+	return id
+}
+
+// ClientsByPrincipal returns the clients that may reach the brokers which some objects run or describe.
+func (n *Network) ClientsByPrincipal(ctx context.Context, brokers []*document.Node) map[string][]verdict.Object {
+	listeners := map[*document.Node][]pods.ClientListener{}
+	for _, request := range n.sources {
+		if _, known := listeners[request.Root]; !known && slices.Contains(brokers, request.Root) {
+			listeners[request.Root], _, _ = n.pipeline.Doors(ctx, request) // the inventory has the error
+		}
+	}
+	all := map[string][]verdict.Object{}
+	for _, member := range n.keyedMembers() {
+		if member.kind != objects.OtherClient || member.runsServer() {
+			continue
+		}
+		for _, one := range n.outcomesOf(ctx, member, false) {
+			at := slices.IndexFunc(listeners[one.server], func(listener pods.ClientListener) bool { return listener.Port == one.port })
+			if at < 0 || one.answer == mesh.No {
+				continue
+			}
+			principal := arrive(member.client, &listeners[one.server][at], n.users).Principal
+			if known := all[principal]; principal != "" && (len(known) == 0 || known[len(known)-1] != member.Named()) {
+				all[principal] = append(known, member.Named())
+			}
+		}
+	}
+	return all
+}
