@@ -12,6 +12,9 @@ import (
 	"github.com/sluice-dev/sluice/internal/audit"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
+	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -114,6 +117,8 @@ report.`,
 	installationFlags(a, command, &l)
 	multiClusterFlags(command, &l.Cluster, &contexts)
 	l.podsFlag(command)
+	a.PolicyFlag(command)
+	command.Flags().Lookup("policy").Usage += "; the default is the installed rules"
 	prometheus.Add(command)
 	a.AssumeAmbientFlag(command)
 	command.Flags().BoolVar(&live, "live", false, "read the brokers' ACLs by port-forward; this is full Kafka administration")
@@ -145,6 +150,7 @@ func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []str
 		cluster, settings, err := l.Look(ctx, a)
 		var report *audit.Report
 		if err == nil {
+			useCustomRules(ctx, a, cluster)
 			report, err = audit.Audit(ctx, cluster, settings)
 		}
 		if err == nil {
@@ -169,6 +175,25 @@ func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []str
 	}
 	audit.Compare(ctx, reports, unread)
 	return reports, failed
+}
+
+// useCustomRules adds those of --policy, or else those of the installation.
+func useCustomRules(ctx context.Context, a *app.App, cluster *audit.Cluster) {
+	bundles, _ := a.TeamRules() // loading the settings has reported the error
+	if len(bundles) == 0 {
+		installed, err := audit.InstalledRules(ctx, cluster)
+		// A user who may not read the installation has been told so about its settings.
+		if err != nil && (!apierrors.IsForbidden(err) || fallback.Of(ctx) == nil) {
+			a.Warn(fmt.Errorf("the findings of the installed custom rules are unknown; pass the rules with --policy: %w", err))
+		}
+		if installed == nil {
+			return
+		}
+		bundles = append(bundles, installed)
+	}
+	rules := pipeline.New(settings.Default(), surroundings.None{})
+	rules.Use(bundles...)
+	audit.UseRules(cluster, rules)
 }
 
 // writeAudit writes the reports. JSON output is an object for one cluster and an array for several.

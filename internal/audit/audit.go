@@ -20,6 +20,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
 	"github.com/sluice-dev/sluice/internal/network/unwatched"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -50,7 +51,7 @@ type Report struct {
 	// PodModes counts those pods by data plane mode, and ClientModes the other workloads that connect to them.
 	PodModes    ModeCounts `json:"podModes"`
 	ClientModes ModeCounts `json:"clientModes"`
-	// Resources are the operators' pods and resources that have findings of their own.
+	// Resources are the other workloads and objects that have findings.
 	Resources []Resource `json:"resources,omitempty"`
 	// Zones shows how brokers and voters are spread across zones.
 	Zones []ZoneSpread `json:"zones"`
@@ -75,6 +76,10 @@ type Report struct {
 	toKafka []flow.Connection
 	// unrouted lists the blocked connections whose address has no server.
 	unrouted []Connection
+	// rules has the custom rules, and may be nil.
+	rules *pipeline.Pipeline
+	// about has the object of each problem that has one.
+	about map[Problem]verdict.Object
 	// nodes and survey are the input of Compare. survey is set by Survey.
 	nodes  []multicluster.Node
 	survey *multicluster.Cluster
@@ -119,6 +124,7 @@ type Pod struct {
 	labels map[string]string
 	// parent names the operator's resource that the pod belongs to.
 	parent string
+	owner  verdict.Object
 	member member
 }
 
@@ -136,13 +142,14 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		return nil, c.forbidden
 	}
 	report := &Report{Cluster: c.Address, Assumes: c.moved.Assumption(), Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []ZoneSpread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
-	s = c.effective(s)
+	s, report.rules = c.effective(s), c.rules
 	state := c.state(s)
-	review := pipeline.New(s, state)
+	review := c.pipeline(s, state)
 	catalogue := workload.By(s.Catalogue())
 	sites := multicluster.Read(ctx, state)
 	var operators []surroundings.Object
 	var nodes drift.Nodes
+	others := map[verdict.Object]bool{}
 	withPolicies := sync.OnceValue(func() surroundings.Surroundings { return unwatched.WithPolicies(ctx, state, c.ObjectsOf) })
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
@@ -153,12 +160,15 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		if w != nil {
 			nodes.Add(w) // in a loop, the pod is often being deleted
 		}
-		if isTerminated(root) {
+		if system.IsTerminated(root) {
 			return nil
 		}
 		if w == nil {
 			if objects.RunsOperator(root) {
 				operators = append(operators, surroundings.Object{Root: root})
+			} else if owner := workload.OwnerOf(root); !others[owner] { // such as a Kafka Streams application
+				others[owner] = true
+				return report.addResource(ctx, c, review, root)
 			}
 			return nil
 		}
@@ -169,7 +179,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		pod := Pod{
 			Object: w.Object, Owner: owner(root), Runs: runs(w), Mesh: runningMode(ctx, w, state), Sidecar: string(w.Sidecar.Kind),
 			Summary: root.At("metadata", "annotations", mutators.SummaryAnnotation).Text(), Problems: []Problem{}, Findings: result.Verdict.Findings, labels: surroundings.Labels(root.At("metadata", "labels")), member: memberOf(ctx, w, state),
-			parent: operator.ParentOf(root).Name,
+			parent: operator.ParentOf(root).Name, owner: workload.OwnerOf(root),
 		}
 		if pod.Findings == nil {
 			pod.Findings = []verdict.Finding{}
@@ -203,12 +213,20 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	report.checkReplicas(ctx, c, catalogue, state)
 	report.checkSluice(ctx, c, s)
 	report.checkStatus(ctx, c)
-	if err := report.checkBindings(ctx, c, s); err != nil {
+	if err := report.checkObjects(ctx, c, s); err != nil {
 		return nil, err
 	}
 	report.reportForbidden(ctx)
 	report.Conclude()
 	return report, nil
+}
+
+// addProblem adds a problem of one object.
+func (r *Report) addProblem(object verdict.Object, problem Problem) {
+	if r.about == nil {
+		r.about = map[Problem]verdict.Object{}
+	}
+	r.Problems, r.about[problem] = append(r.Problems, problem), object
 }
 
 // addNamespaces describes the namespaces of the sorted pods.
@@ -231,7 +249,7 @@ func (r *Report) checkSluice(ctx context.Context, c *Cluster, s settings.Setting
 		return
 	}
 	r.checkBlocked(ctx, c, s)
-	r.checkWebhooks(c)
+	r.checkWebhooks(c, s.ReviewChanges)
 	r.checkInstallation(ctx, c)
 	if err := c.CheckTrustDomain(ctx, &s); err != nil {
 		r.Problems = append(r.Problems, Problem{verdict.PrincipalTrustDomain, verdict.Error, err.Error()})
@@ -284,12 +302,6 @@ func (r *Report) Worst() (worst verdict.Severity, ok bool) {
 		includeFindings(r.Resources[i].Findings)
 	}
 	return worst, ok
-}
-
-// isTerminated reports whether a pod has finished or is being deleted.
-func isTerminated(pod *document.Node) bool {
-	phase := pod.At("status", "phase").Text()
-	return phase == "Succeeded" || phase == "Failed" || pod.At("metadata", "deletionTimestamp") != nil
 }
 
 // owner returns the kind and name of a pod's controller, or "".

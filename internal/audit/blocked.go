@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/ops/restart"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -70,7 +71,7 @@ func searchBlocked(ctx context.Context, c *Cluster, s settings.Settings) (*block
 	s = c.effective(s)
 	state, catalogue := c.state(s), workload.By(s.Catalogue())
 	search := &blockedSearch{
-		cluster: c, settings: s, state: state, review: pipeline.New(s, state), blocked: []BlockedWorkload{}, read: kube.Lookup(ctx, c.reader),
+		cluster: c, settings: s, state: state, review: c.pipeline(s, state), blocked: []BlockedWorkload{}, read: kube.Lookup(ctx, c.reader),
 		templates: map[verdict.Object]*workload.Workload{}, admitted: map[verdict.Object]*workload.Workload{}, changes: map[verdict.Object]*modeChange{},
 	}
 	err := c.eachTemplate(ctx, func(root *document.Node) error {
@@ -92,7 +93,7 @@ func searchBlocked(ctx context.Context, c *Cluster, s settings.Settings) (*block
 	}
 	err = c.eachPod(ctx, func(raw []byte) error {
 		pod, err := document.ParseJSON(raw)
-		if err != nil || isTerminated(pod) || workload.ControllerOf(pod) == nil {
+		if err != nil || system.IsTerminated(pod) || workload.ControllerOf(pod) == nil {
 			return err
 		}
 		if w := catalogue.Recognise(ctx, pod, "", state); w != nil && c.before == nil { // a preview has checked its own move
@@ -212,6 +213,6 @@ func (r *Report) checkBlocked(ctx context.Context, c *Cluster, s settings.Settin
 		if each.Code == restart.PeersUnknown {
 			severity = verdict.Warning
 		}
-		r.Problems = append(r.Problems, Problem{each.Code, severity, each.Object.String() + ": " + each.Message})
+		r.addProblem(each.Object, Problem{each.Code, severity, each.Object.String() + ": " + each.Message})
 	}
 }

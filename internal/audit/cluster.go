@@ -24,6 +24,9 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/internal/ops/health"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/watched"
+	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -58,6 +61,43 @@ type Cluster struct {
 	// moved and before are set by AssumeAmbient: the namespaces, and the cluster as it is.
 	moved  migration.Ambient
 	before *Cluster
+
+	// rules has the custom rules, and may be nil.
+	rules *pipeline.Pipeline
+	// watched is set in the reviewer, where it takes the place of the embedded Cluster.
+	watched *watched.Snapshot
+}
+
+// UseRules makes the audits of a cluster run the rules of a pipeline, which may have custom ones.
+func UseRules(c *Cluster, rules *pipeline.Pipeline) { c.rules = rules }
+
+func (c *Cluster) pipeline(s settings.Settings, state surroundings.Surroundings) *pipeline.Pipeline {
+	if c.rules == nil {
+		return pipeline.New(s, state)
+	}
+	return c.rules.With(s, state)
+}
+
+// current returns the state of the cluster as the pod webhook has it.
+func (c *Cluster) current() surroundings.Surroundings {
+	if c.watched != nil {
+		return c.watched.PodWebhookState()
+	}
+	return c
+}
+
+// FromSnapshot is like Read for a cluster that is already watched. It only sends requests about istiod and Sluice.
+func FromSnapshot(ctx context.Context, reader client.Client, snapshot *watched.Snapshot, names Names) (*Cluster, error) {
+	c := &Cluster{reader: reader, names: names, namespaces: map[string]namespaceMetadata{}, watched: snapshot}
+	for _, name := range snapshot.NamespacesWith(surroundings.NamespaceKind, "") {
+		namespace, _ := snapshot.Namespace(ctx, name)
+		c.namespaces[name] = namespaceMetadata{namespace.Labels, namespace.Annotations}
+	}
+	if err := errors.Join(c.readControlPlanes(ctx), c.readWebhooks(ctx)); err != nil {
+		return nil, err
+	}
+	c.webhook = c.readDeployedWebhook(ctx)
+	return c, nil
 }
 
 // PodsWith caches the pod lists of surroundings.Cluster, because every broker in a namespace
@@ -236,6 +276,9 @@ func (c *Cluster) eachObject(ctx context.Context, kind schema.GroupVersionKind, 
 }
 
 func (c *Cluster) eachObjectIn(ctx context.Context, kind schema.GroupVersionKind, namespaces []string, do func(raw []byte) error) error {
+	if c.watched != nil {
+		return c.watched.Each(surroundings.Kind{Group: kind.Group, Name: kind.Kind}, do)
+	}
 	list := func(namespace string) error {
 		if err := c.each(ctx, kind, namespace, withJSON(do)); err != nil {
 			return fmt.Errorf("reading objects of kind %s: %w", kind.Kind, err)

@@ -74,7 +74,7 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 				r.addConnection(one)
 			case one.Protocol != links.OtherProtocol && one.Answer == mesh.No && c.covers(one.From.Object.Namespace):
 				r.unrouted = append(r.unrouted, Connection{From: one.From.Object, To: one.To, Answer: one.Answer, Because: one.Because, Fix: one.Fix})
-				r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s: %s", one.From.Object, one.To, one.Because)})
+				r.addProblem(one.From.Object, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s: %s", one.From.Object, one.To, one.Because)})
 			}
 		}
 	}
@@ -94,7 +94,7 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 func (r *Report) reportUnoperated(c *Cluster, network *graph.Network) {
 	for _, resource := range network.Unoperated() {
 		if slices.ContainsFunc(operator.Clusters, func(kind surroundings.Kind) bool { return kind.Name == resource.Kind }) && c.covers(resource.Namespace) {
-			r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info,
+			r.addProblem(resource, Problem{verdict.AuditOperatorUnknown, verdict.Info,
 				fmt.Sprintf("no running operator was found for %s, so it is unknown whether the operator can reach it", resource)})
 		}
 	}
@@ -166,14 +166,14 @@ func (r *Report) reportConnections() {
 		switch {
 		case one.Answer != mesh.No:
 		case one.rule == "":
-			r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s: %s", one.From, one.To, one.Because)})
+			r.addProblem(one.From, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s: %s", one.From, one.To, one.Because)})
 		case !seen[key] && !r.hasFinding(one.From, one.rule):
 			seen[key] = true
 			message := fmt.Sprintf("%s cannot connect to %s: %s", one.From, one.To, one.Because)
 			if one.Fix != "" {
 				message += "; " + one.Fix
 			}
-			r.Problems = append(r.Problems, Problem{verdict.Code(one.rule), verdict.Error, message})
+			r.addProblem(one.From, Problem{verdict.Code(one.rule), verdict.Error, message})
 		}
 	}
 }

@@ -73,7 +73,7 @@ func (b *blockedSearch) cuts(ctx context.Context) ([]graph.Change, error) {
 	// One pod of each group stands apart, so that a workload can be in two modes at once.
 	first := map[string]verdict.Object{}
 	loaded, err := b.cluster.load(ctx, b.settings, func(pod *document.Node) string {
-		name, variant := workload.Identify(pod), meshVariant(pod)
+		name, variant := workload.Identify(pod), system.MeshVariant(pod)
 		if b.changes[name] == nil {
 			return variant
 		}

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/sluice-dev/sluice/internal/ops/health"
+	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/settings"
 )
 
@@ -52,7 +53,10 @@ func (c *Cluster) readDeployedWebhook(ctx context.Context) (deployed deployedWeb
 // configured ones.
 func (c *Cluster) effective(written settings.Settings) settings.Settings {
 	if c.WithoutServers() {
-		return byPolicyAlone(written)
+		return Unpatched(written, mutators.InPolicy()...)
+	}
+	if written.ReviewChanges && c.forbidden == nil && !c.installed() { // only the reviewer is
+		return Unpatched(written)
 	}
 	return written.Effective(c.webhook.image)
 }

@@ -41,7 +41,7 @@ func (r *Report) checkReplicas(ctx context.Context, c *Cluster, catalogue worklo
 		root, err := document.ParseJSON(raw)
 		wanted, _ := root.At("spec", "replicas").Int()
 		if created, _ := root.At("status", "replicas").Int(); created < wanted && isServer(catalogue.Recognise(ctx, root, "", state)) {
-			r.Problems = append(r.Problems, Problem{verdict.AuditNodeDown, verdict.Warning, fmt.Sprintf("%s has %d of %d pods", workload.Identify(root), created, wanted)})
+			r.addProblem(workload.Identify(root), Problem{verdict.AuditNodeDown, verdict.Warning, fmt.Sprintf("%s has %d of %d pods", workload.Identify(root), created, wanted)})
 		}
 		return err
 	})

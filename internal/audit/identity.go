@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -46,6 +47,9 @@ type secretMetadata struct {
 func (c *Cluster) identitySecret(ctx context.Context, namespace string) secretMetadata {
 	if known, ok := c.secrets.Load(namespace); ok {
 		return known.(secretMetadata)
+	}
+	if c.watched != nil {
+		return secretMetadata{unread: errors.New("the reviewer may not read Secrets; run sluice audit to see whether the proxy holds the current value of " + identity.SecretName)}
 	}
 	secret := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
 	var read secretMetadata

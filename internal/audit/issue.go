@@ -29,7 +29,12 @@ type Place struct {
 	Message  string   `json:"message"`
 	// At is the affected object and field.
 	At string `json:"at,omitempty"`
+
+	object verdict.Object
 }
+
+// ObjectOf returns the workload or object that a place is about, or the zero Object for the whole cluster.
+func ObjectOf(place *Place) verdict.Object { return place.object }
 
 // docsURL is the base URL of the documentation.
 const docsURL = "https://github.com/sluice-dev/sluice/blob/main/docs/"
@@ -39,7 +44,7 @@ const docsURL = "https://github.com/sluice-dev/sluice/blob/main/docs/"
 func (r *Report) Conclude() {
 	issues := issues{}
 	for _, problem := range r.Problems {
-		issues.add(string(problem.Code), problem.Severity, Place{Message: problem.Message})
+		issues.add(string(problem.Code), problem.Severity, Place{Message: problem.Message, object: r.about[problem]})
 	}
 	for i := range r.Pods {
 		pod := &r.Pods[i]
@@ -58,7 +63,13 @@ func (r *Report) Conclude() {
 	for _, resource := range r.Resources {
 		for i := range resource.Findings {
 			finding := &resource.Findings[i]
-			issues.add(finding.Rule, finding.Severity, Place{Workload: resource.Object.String(), Message: finding.Message, At: finding.Where()})
+			issues.add(finding.Rule, finding.Severity, Place{Workload: resource.Object.String(), Message: finding.Message, At: finding.Where(), object: resource.Object})
+		}
+	}
+	for i := range issues {
+		if issue := &issues[i]; r.rules != nil && issue.Page == "" {
+			rule := r.rules.Rule(string(issue.Code))
+			issue.Title, issue.Fix = cmp.Or(rule.Title, issue.Title), strings.Join(strings.Fields(rule.Fix), " ")
 		}
 	}
 	r.Issues = issues
@@ -105,8 +116,12 @@ func (all *issues) add(code string, severity verdict.Severity, place Place) {
 		*all = append(*all, describe(code, severity))
 	}
 	issue := &(*all)[at]
+	if len(place.Pods) == 0 {
+		issue.Places = append(issue.Places, place)
+		return
+	}
 	same := slices.IndexFunc(issue.Places, func(p Place) bool {
-		return p.Workload == place.Workload && p.At == place.At && len(p.Pods) > 0 && len(place.Pods) > 0 &&
+		return p.Workload == place.Workload && p.At == place.At && len(p.Pods) > 0 &&
 			// Ignore the pod's name in the message.
 			strings.ReplaceAll(p.Message, p.Pods[0], "") == strings.ReplaceAll(place.Message, place.Pods[0], "")
 	})
@@ -119,8 +134,7 @@ func (all *issues) add(code string, severity verdict.Severity, place Place) {
 	}
 }
 
-// describe returns an Issue with the documentation of a code. A custom rule gets only its code as
-// the title.
+// describe returns an Issue with the documentation of a code. Conclude adds that of a custom rule.
 func describe(code string, severity verdict.Severity) Issue {
 	issue := Issue{Code: verdict.Code(code), Severity: severity, Title: code}
 	if reason, ok := verdict.Lookup(issue.Code); ok {
@@ -135,7 +149,7 @@ func describe(code string, severity verdict.Severity) Issue {
 
 // place returns the Place for a message about this pod.
 func (p *Pod) place(message, at string) Place {
-	return Place{Workload: p.workload(), Pods: []string{p.Object.Name}, Message: message, At: at}
+	return Place{Workload: p.workload(), Pods: []string{p.Object.Name}, Message: message, At: at, object: cmp.Or(p.owner, p.Object)}
 }
 
 // workload returns the name of the pod's owner, resolving a ReplicaSet to its Deployment.

@@ -19,6 +19,9 @@ import (
 // ObjectsOf lists the objects of a kind in all namespaces. It returns none if the cluster does not
 // serve the kind.
 func (c *Cluster) ObjectsOf(ctx context.Context, kind surroundings.Kind) (all []surroundings.Object, err error) {
+	if c.watched != nil {
+		return c.watched.List(ctx, kind)
+	}
 	mapping, err := c.reader.RESTMapper().RESTMapping(schema.GroupKind{Group: kind.Group, Kind: kind.Name})
 	if meta.IsNoMatchError(err) {
 		return nil, nil
@@ -41,7 +44,7 @@ const podsElsewhereUnread = "the pods of other namespaces were not read, so conn
 // Network builds the connection graph of the running cluster. It has the pods of all namespaces if they
 // may be listed, because a connection depends on both ends. A kind that cannot be listed is a gap in its state.
 func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*graph.Network, error) {
-	loaded, err := c.load(ctx, s, meshVariant)
+	loaded, err := c.load(ctx, s, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +60,8 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*graph.Netw
 	return network, nil
 }
 
-// load returns the system of the running cluster, with the pods of each workload grouped by their variant.
+// load returns the system of the running cluster, with the pods of each workload grouped by their variant,
+// which is system.MeshVariant if it is nil.
 func (c *Cluster) load(ctx context.Context, s settings.Settings, variant func(pod *document.Node) string) (*system.System, error) {
 	var unlisted []string
 	pods, err := c.newestPods(ctx, nil, variant)
@@ -70,6 +74,6 @@ func (c *Cluster) load(ctx context.Context, s settings.Settings, variant func(po
 	if err != nil {
 		return nil, err
 	}
-	live := system.Live{Settings: s, State: c.moved.State(&snapshot{Cluster: c}), List: c.ObjectsOf, Pods: pods}
+	live := system.Live{Settings: s, State: c.moved.State(c.snapshot(surroundings.Kind{})), List: c.ObjectsOf, Pods: pods}
 	return system.Load(live.Connections(ctx, unlisted...)), ctx.Err()
 }

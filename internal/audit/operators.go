@@ -15,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/internal/ops/health"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
@@ -25,7 +26,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Resource is an operator's workload, a resource that an operator manages or a RoleBinding, with its findings.
+// Resource is an object other than a Kafka or ZooKeeper pod, such as a RoleBinding, with its findings.
 type Resource struct {
 	Object   verdict.Object    `json:"object"`
 	Findings []verdict.Finding `json:"findings"`
@@ -51,7 +52,7 @@ func (c *Cluster) operatorsElsewhere(ctx context.Context) (all []surroundings.Ob
 	for _, selector := range operator.ManagerLabels {
 		_ = c.each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), metav1.NamespaceAll, withJSON(func(raw []byte) error {
 			root, err := document.ParseJSON(raw)
-			if err == nil && !isTerminated(root) && !c.covers(workload.Identify(root).Namespace) {
+			if err == nil && !system.IsTerminated(root) && !c.covers(workload.Identify(root).Namespace) {
 				all = append(all, surroundings.Object{Root: c.moved.Restart(ctx, root, "")})
 			}
 			return err
@@ -73,7 +74,7 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 	if slices.ContainsFunc(resources, func(one surroundings.Object) bool { return operator.ManagesACLs(one.Root) }) {
 		r.checkUsers(ctx, c)
 	}
-	review := pipeline.New(s, surroundings.With(c.operatorState(ctx, s, resources), slices.Concat(managers, resources)...))
+	review := c.pipeline(s, surroundings.With(c.operatorState(ctx, s, resources), slices.Concat(managers, resources)...))
 	for _, object := range slices.Concat(managers, resources) {
 		name, root := workload.Identify(object.Root), object.Root
 		switch surroundings.KindOf(root) {
@@ -82,7 +83,7 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 			name, root = workload.OwnerOf(root), asInjected(root)
 		default:
 			if operator.Unchecked(root) != "" {
-				r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info,
+				r.addProblem(name, Problem{verdict.AuditOperatorUnknown, verdict.Info,
 					fmt.Sprintf("the pods of %s were checked, but the connections of its operator were not traced", name)})
 			}
 			continue
@@ -120,7 +121,7 @@ func (c *Cluster) operatorState(ctx context.Context, s settings.Settings, resour
 	if err != nil {
 		return surroundings.WithGaps(state, map[surroundings.Kind]surroundings.Gap{kind: surroundings.ListGap(kind, errors.Unwrap(err))})
 	}
-	return surroundings.With(surroundings.WithSettings(c.moved.State(&snapshot{Cluster: c, overlaid: kind}), s.Mesh), all...)
+	return surroundings.With(surroundings.WithSettings(c.moved.State(c.snapshot(kind)), s.Mesh), all...)
 }
 
 // checkUsers reports the KafkaUsers that show that their User Operator has stopped.

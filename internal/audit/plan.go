@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/system"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -111,7 +112,7 @@ func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, erro
 	}
 	err = c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
-		if err != nil || isTerminated(root) {
+		if err != nil || system.IsTerminated(root) {
 			return err
 		}
 		if w := p.catalogue.Recognise(ctx, root, "", state); w != nil {

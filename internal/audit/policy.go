@@ -36,15 +36,14 @@ func (r *Report) checkPolicy(c *Cluster, s *settings.Settings) {
 	}
 }
 
-// byPolicyAlone returns s with all mutators turned off that the admission policy does not
-// implement.
-func byPolicyAlone(s settings.Settings) settings.Settings {
+// Unpatched returns s with all mutators turned off, apart from those that are kept.
+func Unpatched(s settings.Settings, kept ...string) settings.Settings {
 	s.Mutators = maps.Clone(s.Mutators)
 	if s.Mutators == nil {
 		s.Mutators = map[string]settings.Mode{}
 	}
 	for _, name := range mutators.Names() {
-		if !slices.Contains(mutators.InPolicy(), name) {
+		if !slices.Contains(kept, name) {
 			s.Mutators[name] = settings.Off
 		}
 	}

@@ -29,7 +29,7 @@ func (c *Cluster) CheckTrustDomain(ctx context.Context, s *settings.Settings) er
 	}
 	var conflict error
 	for _, revision := range slices.Concat([]Mesh{{}}, c.meshes()) {
-		if domain := c.MeshOf(ctx, revision.Revision).TrustDomain; domain != "" {
+		if domain := c.current().MeshOf(ctx, revision.Revision).TrustDomain; domain != "" {
 			if conflict = s.CheckTrustDomain(domain); conflict == nil {
 				break
 			}

@@ -30,7 +30,7 @@ func (c *Cluster) AssumeAmbient(ctx context.Context, namespaces []string) (*Clus
 
 // state returns the cluster as the rules see it, with the settings and what AssumeAmbient assumes.
 func (c *Cluster) state(s settings.Settings) surroundings.Surroundings {
-	return surroundings.WithSettings(c.moved.State(c), s.Mesh)
+	return surroundings.WithSettings(c.moved.State(c.current()), s.Mesh)
 }
 
 // restarted passes each pod to do as AssumeAmbient assumes it.

@@ -47,7 +47,7 @@ func (r *Report) checkReplacements(ctx context.Context, c *Cluster, nodes *drift
 		}
 	}
 	for _, node := range nodes.Looping(r.Time) {
-		r.Problems = append(r.Problems, Problem{podsReplaced, verdict.Warning, fmt.Sprintf(
+		r.addProblem(verdict.Object{APIVersion: "v1", Kind: "Pod", Namespace: node.Namespace, Name: node.Name}, Problem{podsReplaced, verdict.Warning, fmt.Sprintf(
 			"%s created pod %s/%s %d times in %d minutes", node.Operator, node.Namespace, node.Name, node.Pods(), drift.Window/time.Minute)})
 	}
 }

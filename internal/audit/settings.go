@@ -2,7 +2,10 @@ package audit
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -84,4 +87,48 @@ func hasCustomRules(ctx context.Context, reader client.Reader, key client.Object
 	return slices.ContainsFunc(deployment.Spec.Template.Spec.Containers, func(container corev1.Container) bool {
 		return slices.ContainsFunc(container.Args, func(argument string) bool { return strings.HasPrefix(argument, "--policy") })
 	})
+}
+
+// InstalledRules returns the custom rules that the webhook or the reviewer of an installation loads, or nil if
+// they load none.
+func InstalledRules(ctx context.Context, c *Cluster) (*policies.Bundle, error) {
+	installation, err := health.Locate(ctx, c.reader, c.names.MutatingConfiguration)
+	if installation == nil {
+		return nil, err
+	}
+	for _, suffix := range []string{"", "-reviewer"} {
+		var deployment appsv1.Deployment
+		if err := c.reader.Get(ctx, client.ObjectKey{Namespace: installation.Key.Namespace, Name: installation.Key.Name + suffix}, &deployment); client.IgnoreNotFound(err) != nil {
+			return nil, err
+		}
+		for _, volume := range deployment.Spec.Template.Spec.Volumes {
+			if volume.Name == "policies" && volume.ConfigMap != nil {
+				return loadRules(ctx, c.reader, client.ObjectKey{Namespace: deployment.Namespace, Name: volume.ConfigMap.Name})
+			}
+		}
+	}
+	return nil, nil //nolint:nilnil // absence is not an error
+}
+
+// loadRules reads a ConfigMap as the kubelet mounts it.
+func loadRules(ctx context.Context, reader client.Reader, key client.ObjectKey) (*policies.Bundle, error) {
+	var rules corev1.ConfigMap
+	if err := reader.Get(ctx, key, &rules); err != nil || len(rules.Data) == 0 {
+		return nil, client.IgnoreNotFound(err)
+	}
+	dir, err := os.MkdirTemp("", "sluice-rules-")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = os.RemoveAll(dir) }()
+	for name, text := range rules.Data {
+		if err := os.WriteFile(filepath.Join(dir, filepath.Base(name)), []byte(text), 0o600); err != nil {
+			return nil, err
+		}
+	}
+	bundle, err := policies.Load(dir)
+	if err != nil {
+		return nil, errors.New(strings.ReplaceAll(err.Error(), dir, "ConfigMap "+key.String()))
+	}
+	return bundle, nil
 }

@@ -12,11 +12,18 @@ import (
 // snapshot is a view of a cluster that reads each list and ConfigMap once. Tracing connections
 // repeats lookups, most of them for Services that do not exist, and each would be a request.
 type snapshot struct {
-	*Cluster
+	surroundings.Surroundings
+	namespaces                 map[string]namespaceMetadata
 	lists, configMaps, holders sync.Map
 	// overlaid is a kind that is not watched, and of which a view on top adds all objects.
 	overlaid surroundings.Kind
 }
+
+func (c *Cluster) snapshot(overlaid surroundings.Kind) *snapshot {
+	return &snapshot{Surroundings: c.current(), namespaces: c.namespaces, overlaid: overlaid}
+}
+
+func (s *snapshot) Unwrap() surroundings.Surroundings { return s.Surroundings }
 
 // lookup is the key of a cached result.
 type lookup struct {
@@ -39,7 +46,7 @@ func (s *snapshot) Objects(ctx context.Context, kind surroundings.Kind, namespac
 		complete bool
 	}
 	found := cached(&s.lists, lookup{kind: kind, namespace: namespace}, func() (l list) {
-		l.objects, l.complete = s.Cluster.Objects(ctx, kind, namespace)
+		l.objects, l.complete = s.Surroundings.Objects(ctx, kind, namespace)
 		return l
 	})
 	return found.objects, found.complete || kind == s.overlaid
@@ -63,7 +70,7 @@ func (s *snapshot) ConfigMap(ctx context.Context, namespace, name string) (surro
 		known   surroundings.Knowledge
 	}
 	found := cached(&s.configMaps, lookup{namespace: namespace, name: name}, func() (r result) {
-		r.content, r.known = s.Cluster.ConfigMap(ctx, namespace, name)
+		r.content, r.known = s.Surroundings.ConfigMap(ctx, namespace, name)
 		return r
 	})
 	return found.content, found.known

@@ -136,12 +136,14 @@ func (c *Cluster) exclusionReason(w *workload.Workload) string {
 
 // checkWebhooks checks the order, CA bundles and timeouts of the webhooks that receive the report's
 // pods. It does not evaluate matchConditions, so a listed webhook may skip these pods.
-func (r *Report) checkWebhooks(c *Cluster) {
+func (r *Report) checkWebhooks(c *Cluster, reviewerRuns bool) {
 	add := func(code verdict.Code, severity verdict.Severity, format string, arguments ...any) {
 		r.Problems = append(r.Problems, Problem{code, severity, fmt.Sprintf(format, arguments...)})
 	}
 	if c.WithoutServers() {
 		add(verdict.AuditWithoutServers, verdict.Info, "no webhook runs; only MutatingAdmissionPolicy %s patches pods", c.policy.Name)
+	} else if reviewerRuns && !c.installed() {
+		add(verdict.AuditNotInstalled, verdict.Info, "only the reviewer is installed, so no pod is patched")
 	} else if !c.installed() {
 		add(verdict.AuditNotInstalled, verdict.Warning, "MutatingWebhookConfiguration %s not found", c.names.MutatingConfiguration)
 	}
