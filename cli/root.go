@@ -50,7 +50,7 @@ that the admission webhook runs in the cluster.`,
 	for _, command := range []*cobra.Command{injectCommand(a), checkCommand(a), companionsCommand(a), diagnoseCommand(a), environmentsCommand(a), factsCommand(a), waiversCommand(a)} {
 		root.AddCommand(withFilenameFlag(command))
 	}
-	root.AddCommand(serveCommand(a), rbacSyncCommand(a), explainCommand(a), policiesCommand(a), catalogueCommand(a), versionCommand(a))
+	root.AddCommand(serveCommand(a), reviewerCommand(a), rbacSyncCommand(a), explainCommand(a), policiesCommand(a), catalogueCommand(a), versionCommand(a))
 	root.AddCommand(cluster.CommandsWithACLs(a, rights.AuditACLs)...)
 	root.AddCommand(rights.Commands(a)...)
 	root.AddCommand(connections.Commands(a)...)

@@ -3,8 +3,10 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/webhook"
+	"github.com/sluice-dev/sluice/internal/webhook/changes"
 )
 
 // defaultDrain is long enough for API servers to notice that a replica is no longer ready, and
@@ -22,8 +25,6 @@ const defaultDrain = 10 * time.Second
 
 func serveCommand(a *app.App) *cobra.Command {
 	var options webhook.Options
-	var format, level, service string
-	var authorityLife, leafLife time.Duration
 	command := &cobra.Command{
 		Use:   "serve",
 		Short: "Run the admission webhook",
@@ -43,39 +44,85 @@ managed certificates instead.`,
 
   # Run outside the cluster, using the current kubeconfig and text logs
   sluice serve --namespace sluice-system --host 192.0.2.1 --log-format text`,
-		Args:              cobra.NoArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
-		PreRunE: func(*cobra.Command, []string) error {
-			switch files := options.CertificateFile != "" || options.KeyFile != ""; {
-			case files && (options.CertificateFile == "" || options.KeyFile == ""):
-				return errors.New("--cert and --key must be used together")
-			case !files && options.Namespace == "":
-				return errors.New("set --namespace or $POD_NAMESPACE to the namespace of the certificate Secret, or provide a certificate with --cert and --key")
-			}
-			return nil
-		},
-		RunE: app.Running(func(ctx context.Context, _ []string) error {
-			options.SettingsFile, options.Policies = a.SettingsFile, a.PolicyPaths
-			options.Certificates.Secret.Namespace = options.Namespace
-			options.Certificates.Service = service
-			options.Certificates.Names = append(options.Certificates.Names, service+"."+options.Namespace+".svc")
-			options.Certificates.Lifetimes = certs.LifetimesOf(authorityLife, leafLife)
-			options.Logger = logger(a, format, level)
-			zone, isSet := os.LookupEnv("POD_ZONE")
-			options.Zoneless = isSet && zone == ""
-			return webhook.Run(ctx, &options)
-		}),
 	}
+	serverFlags(a, command, &options, "sluice", webhook.ValidatingName, func(ctx context.Context) error {
+		zone, isSet := os.LookupEnv("POD_ZONE")
+		options.Zoneless = isSet && zone == ""
+		return webhook.Run(ctx, &options)
+	})
+	flags, kept := command.Flags(), &options.Certificates
+	flags.StringVar(&kept.Secret.Name, "certificate-secret", "sluice-certificates", "`NAME` of the Secret that stores the self-managed certificates")
+	flags.StringVar(&kept.MutatingConfiguration, "mutating-configuration", webhook.MutatingName, "`NAME` of the MutatingWebhookConfiguration whose caBundle is managed")
+	flags.StringArrayVar(&options.IdentityNamespaces, "identity-namespace", nil, "broker `NAMESPACE` in which to manage the Secret "+identity.SecretName+" (repeatable)")
+	return command
+}
+
+func reviewerCommand(a *app.App) *cobra.Command {
+	var options webhook.ReviewerOptions
+	command := &cobra.Command{
+		Use:   "reviewer",
+		Short: "Run the webhook that reviews changes, and the continuous audit",
+		Long: `Run the reviewer. It watches the cluster, and /review reports what a change to a
+policy, Service, RoleBinding or workload would do to Kafka and its clients. After
+each change it audits the cluster, and writes a policy report to each namespace.
+
+The chart runs it if reviewer.enabled is true. See docs/review.md.
+
+It reads no Secret. Unless --cert and --key are given, each replica keeps a CA in
+memory, and adds it to the caBundle of its webhook configuration.`,
+		Example: `  # Install only the reviewer
+  sluice install --set reviewer.enabled=true --set replicas=0 --set admissionPolicy.enabled=false
+
+  # Run in a pod that has its namespace in $POD_NAMESPACE
+  sluice reviewer --settings /config/settings.yaml`,
+	}
+	serverFlags(a, command, &options.Options, "sluice-reviewer", webhook.ValidatingName+"-reviewer", func(ctx context.Context) error {
+		for _, name := range options.PodWebhook {
+			if !slices.Contains([]string{changes.Pods, changes.Templates, changes.Roles}, name) {
+				return fmt.Errorf("--pod-webhook: %q is not one of pods, templates and roles", name)
+			}
+		}
+		return webhook.RunReviewer(ctx, &options)
+	})
+	flags := command.Flags()
+	flags.StringSliceVar(&options.PodWebhook, "pod-webhook", nil, "`LIST` of what the pod webhook receives, whose findings are not repeated: pods, templates, roles")
+	flags.StringVar(&options.Names.MutatingConfiguration, "mutating-configuration", webhook.MutatingName, "`NAME` of the pod webhook's MutatingWebhookConfiguration")
+	flags.StringVar(&options.Names.ValidatingConfiguration, "pod-validating-configuration", webhook.ValidatingName, "`NAME` of the pod webhook's ValidatingWebhookConfiguration")
+	flags.Lookup("settings-configmap").Usage = "`NAME` of the ConfigMap that --settings is mounted from; if they are invalid, NAME-last-settings is read"
+	return command
+}
+
+// serverFlags adds the flags that both webhooks have, and makes the command call run with them.
+func serverFlags(a *app.App, command *cobra.Command, options *webhook.Options, service, configuration string, run func(context.Context) error) {
+	var format, level string
+	var authorityLife, leafLife time.Duration
+	command.Args, command.ValidArgsFunction = cobra.NoArgs, cobra.NoFileCompletions
+	command.PreRunE = func(*cobra.Command, []string) error {
+		switch files := options.CertificateFile != "" || options.KeyFile != ""; {
+		case files && (options.CertificateFile == "" || options.KeyFile == ""):
+			return errors.New("--cert and --key must be used together")
+		case !files && options.Namespace == "":
+			return errors.New("set --namespace or $POD_NAMESPACE to the namespace of the certificate Secret, or provide a certificate with --cert and --key")
+		}
+		return nil
+	}
+	command.RunE = app.Running(func(ctx context.Context, _ []string) error {
+		options.SettingsFile, options.Policies = a.SettingsFile, a.PolicyPaths
+		options.Certificates.Secret.Namespace = options.Namespace
+		options.Certificates.Service = service
+		options.Certificates.Names = append(options.Certificates.Names, service+"."+options.Namespace+".svc")
+		options.Certificates.Lifetimes = certs.LifetimesOf(authorityLife, leafLife)
+		options.Logger = logger(a, format, level)
+		return run(ctx)
+	})
 	flags := command.Flags()
 	flags.StringVar(&options.Listen, "listen", ":9443", "`ADDRESS` that the webhook listens on")
 	flags.StringVar(&options.CertificateFile, "cert", "", "PEM certificate `FILE`, reloaded on change; if omitted, the webhook manages its own certificates")
 	flags.StringVar(&options.KeyFile, "key", "", "PEM private key `FILE`, reloaded on change")
 	kept := &options.Certificates
-	flags.StringVar(&kept.Secret.Name, "certificate-secret", "sluice-certificates", "`NAME` of the Secret that stores the self-managed certificates")
-	flags.StringVar(&service, "service", "sluice", "`NAME` of the webhook's Service, used in the self-managed certificate")
+	flags.StringVar(&service, "service", service, "`NAME` of the webhook's Service, used in the self-managed certificate")
 	flags.StringArrayVar(&kept.Names, "host", nil, "additional DNS `NAME` or IP address for the self-managed certificate (repeatable)")
-	flags.StringVar(&kept.MutatingConfiguration, "mutating-configuration", webhook.MutatingName, "`NAME` of the MutatingWebhookConfiguration whose caBundle is managed")
-	flags.StringVar(&kept.ValidatingConfiguration, "validating-configuration", webhook.ValidatingName, "`NAME` of the ValidatingWebhookConfiguration whose caBundle is managed")
+	flags.StringVar(&kept.ValidatingConfiguration, "validating-configuration", configuration, "`NAME` of the ValidatingWebhookConfiguration whose caBundle is managed")
 	lives := certs.DefaultLifetimes
 	flags.DurationVar(&authorityLife, "ca-lifetime", lives.Authority, "validity of self-managed CA certificates, which are renewed after two thirds of it")
 	flags.DurationVar(&leafLife, "cert-lifetime", lives.Leaf, "validity of self-managed serving certificates, which are renewed after two thirds of it")
@@ -86,14 +133,12 @@ managed certificates instead.`,
 	app.Choose(command, &format, "log-format", "", "log format: `json|text`", "json", "text")
 	app.Choose(command, &level, "log-level", "", "minimum log level: `debug|info|warn|error`", "info", "debug", "warn", "error")
 	flags.StringVar(&options.Image, "image", "", "the webhook's own `IMAGE`, used for what it adds to pods unless the settings specify an image")
-	flags.StringArrayVar(&options.IdentityNamespaces, "identity-namespace", nil, "broker `NAMESPACE` in which to manage the Secret "+identity.SecretName+" (repeatable)")
 	a.SettingsFlag(command)
 	flags.StringVar(&options.SettingsConfigMap, "settings-configmap", "", "`NAME` of the ConfigMap that --settings is mounted from; invalid settings raise an Event on it, and NAME-last-settings stores the last valid ones")
 	a.PolicyFlag(command)
 	_ = command.MarkFlagFilename("cert")
 	_ = command.MarkFlagFilename("key")
 	cluster.Flags(command, &options.Cluster)
-	return command
 }
 
 // logger returns a logger that writes to standard error.

@@ -123,6 +123,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	decoded := time.Now()
+	read.deadline = begin.Add(reviewTimeout(r.URL))
 	response := h.reviewSafely(r.Context(), read)
 	reviewed := time.Now()
 	b.out = response.appendReview(b.out[:0], read.apiVersion, read.uid)

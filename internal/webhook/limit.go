@@ -70,13 +70,20 @@ func acquireSlot(ctx context.Context, slots chan<- struct{}, timeout time.Durati
 
 // queueTimeout returns half of the timeout that the API server passes in the URL, at most
 // maxQueueTime. The other half is left for the review.
-func queueTimeout(address *url.URL) time.Duration {
+func queueTimeout(address *url.URL) time.Duration { return min(callerTimeout(address)/2, maxQueueTime) }
+
+// reviewTimeout leaves a fifth of that timeout for the way back.
+func reviewTimeout(address *url.URL) time.Duration { return callerTimeout(address) * 4 / 5 }
+
+// callerTimeout returns Kubernetes' default if the URL has none.
+func callerTimeout(address *url.URL) time.Duration {
+	const unset = 10 * time.Second
 	if address.RawQuery == "" {
-		return maxQueueTime
+		return unset
 	}
 	waits, err := time.ParseDuration(address.Query().Get("timeout"))
 	if err != nil || waits <= 0 {
-		return maxQueueTime
+		return unset
 	}
-	return min(waits/2, maxQueueTime)
+	return min(waits, responseTimeout)
 }

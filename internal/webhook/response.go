@@ -31,6 +31,8 @@ const (
 	Warned Outcome = "warned"
 	// Refused means that the object was denied.
 	Refused Outcome = "denied"
+	// Undecided means that the reviewer ran out of time, or that its view of the cluster was out of date.
+	Undecided Outcome = "undecided"
 	// Failed means that the review ended in an error or panic, and the object was admitted
 	// unchanged.
 	Failed Outcome = "failed"

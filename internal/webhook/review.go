@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/sluice-dev/sluice/document"
 )
@@ -24,6 +25,11 @@ type review struct {
 	dryRun    bool
 	object    *document.Node
 	oldObject *document.Node
+	// user made the request, and options are those of the operation.
+	user    string
+	options *document.Node
+	// deadline is when the response should be on its way.
+	deadline time.Time
 }
 
 // apiGroup is the apiVersion prefix of AdmissionReviews. Versions v1 and v1beta1 have the same
@@ -66,6 +72,8 @@ func decodeReview(body []byte) (*review, error) {
 		dryRun:      request.Get("dryRun").IsTrue(),
 		object:      request.Get("object"),
 		oldObject:   request.Get("oldObject"),
+		user:        request.At("userInfo", "username").Text(),
+		options:     request.Get("options"),
 	}
 	if r.uid == "" {
 		return nil, errors.New("request.uid is missing; it is required to match the response to the request")

@@ -3,21 +3,23 @@ package webhook
 import (
 	"context"
 	"log/slog"
+	"net/http"
 	"sync/atomic"
 
-	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
+	"github.com/sluice-dev/sluice/identity/keeper"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
+	"github.com/sluice-dev/sluice/internal/system/watched"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// reviewer runs each review with the settings that are current when it starts.
-type reviewer struct {
+// podReviewer runs each review with the settings that are current when it starts.
+type podReviewer struct {
 	state surroundings.Surroundings
 	// initialSettings holds the settings at startup.
 	initialSettings settings.Settings
@@ -40,48 +42,80 @@ func checkSettings(options *Options) error {
 	return err
 }
 
-// setUpReviewer loads the rules and settings and returns a reviewer that uses them. Once the
-// manager has started, both are reloaded when they change.
-func setUpReviewer(ctx context.Context, config *rest.Config, m manager.Manager, options *Options, counters *Metrics) (*surroundings.Cluster, *reviewer, error) {
+func setUpPodWebhook(ctx context.Context, s *server) (*parts, error) {
+	s.writes = true
+	if len(s.IdentityNamespaces) > 0 {
+		secrets, err := keeper.New(s.config, s.IdentityNamespaces, s.Logger)
+		if err == nil {
+			err = s.manager.Add(secrets)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	var state *surroundings.Cluster
+	r, err := s.loadRules(ctx, func(istiod string) (_ surroundings.Surroundings, err error) {
+		if state, err = surroundings.NewCluster(s.config, istiod, surroundings.Moment, s.Logger); err != nil {
+			return nil, err
+		}
+		return state, s.manager.Add(state)
+	})
+	if err != nil {
+		return nil, err
+	}
+	admission := NewAdmission(r, s.Namespace, s.counters, s.Logger)
+	admission.TellOwners(s.manager.GetEventRecorder("sluice"))
+	return &parts{
+		handlers: map[string]http.Handler{MutatePath: admission.MutateHandler(), ValidatePath: admission.ValidateHandler(), SettingsPath: admission.SettingsHandler()},
+		ready:    map[string]func(*http.Request) error{"namespaces": boolCheck(state.Synced, "the namespace cache has not synced yet")},
+	}, nil
+}
+
+// loadRules loads the rules and settings, and returns a reviewer that uses them in the state for their root
+// namespace. Once the manager has started, both are reloaded when they change.
+func (s *server) loadRules(ctx context.Context, stateOf func(istiod string) (surroundings.Surroundings, error)) (*podReviewer, error) {
 	rules := pipeline.New(settings.Default(), surroundings.None{}) // the reviewing pipelines share this one's rules
-	custom := newCustomRules(options.Policies, counters.policiesBroken, rules.Use, func(message string) {
-		warnOnOwnPod(m, options, "PoliciesBroken", "ReadPolicies", message)
-	}, options.Logger)
+	custom := newCustomRules(s.Policies, s.counters.policiesBroken, rules.Use, func(message string) {
+		s.warnOnOwnPod("PoliciesBroken", "ReadPolicies", message)
+	}, s.Logger)
 	custom.load()
+
 	mounted := &mountedSettings{
-		file: options.SettingsFile, names: custom.names.Load, broken: counters.settingsBroken, log: options.Logger,
-		warn: func(message string) { warnOnSettings(ctx, m, options, message) },
+		file: s.SettingsFile, names: custom.names.Load, broken: s.counters.settingsBroken, log: s.Logger,
+		warn: func(message string) { s.warnOnSettings(ctx, message) },
 	}
 	var started []manager.Runnable
-	if options.SettingsConfigMap != "" {
-		last, err := newLastSettings(config, client.ObjectKey{Namespace: options.Namespace, Name: options.SettingsConfigMap + settings.LastSuffix}, options.Logger)
+	if s.SettingsConfigMap != "" {
+		last, err := newLastSettings(s.config, client.ObjectKey{Namespace: s.Namespace, Name: s.SettingsConfigMap + settings.LastSuffix}, s.Logger)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		mounted.last = last
-		started = append(started, last)
+		if mounted.last = last; s.writes { // the reviewer only reads what the pod webhook saves
+			started = append(started, last)
+		}
 	}
-	initialSettings := options.fixedSettings()
+	initialSettings := s.fixedSettings()
 	if mounted.file != "" {
 		var err error
 		if initialSettings, err = mounted.initial(ctx); err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 	}
-	state, err := surroundings.NewCluster(config, initialSettings.Mesh.RootNamespace, surroundings.Moment, options.Logger)
+	state, err := stateOf(initialSettings.Mesh.RootNamespace)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	r := newReviewer(rules, state, initialSettings, options.Image, options.Logger)
-	r.zoneless = options.Zoneless
-	started = append(started, state)
+	r := newPodReviewer(rules, state, initialSettings, s.Image, s.Logger)
+	r.zoneless = s.Zoneless
+
 	if mounted.file != "" {
 		mounted.use = r.applySettings
 		started = append(started, mounted)
 	}
-	if len(options.Policies) > 0 {
+	if len(s.Policies) > 0 {
 		custom.use = func(bundles ...*policies.Bundle) {
 			rules.Use(bundles...)
+			r.renew()
 			if mounted.file != "" {
 				mounted.load() // the settings may refer to rules that were added or removed
 			}
@@ -89,29 +123,43 @@ func setUpReviewer(ctx context.Context, config *rest.Config, m manager.Manager, 
 		started = append(started, custom)
 	}
 	for _, each := range started {
-		if err := m.Add(each); err != nil {
-			return nil, nil, err
+		if err := s.manager.Add(each); err != nil {
+			return nil, err
 		}
 	}
-	return state, r, nil
+	return r, nil
 }
 
-// newReviewer returns a reviewer that shares the rules of the given pipeline.
-func newReviewer(rules *pipeline.Pipeline, state surroundings.Surroundings, initialSettings settings.Settings, image string, log *slog.Logger) *reviewer {
-	r := &reviewer{state: state, initialSettings: initialSettings, image: image, log: log}
+// newPodReviewer returns a reviewer that shares the rules of the given pipeline.
+func newPodReviewer(rules *pipeline.Pipeline, state surroundings.Surroundings, initialSettings settings.Settings, image string, log *slog.Logger) *podReviewer {
+	r := &podReviewer{state: state, initialSettings: initialSettings, image: image, log: log}
 	r.inUse.Store(rules)
 	r.applySettings(initialSettings)
 	return r
 }
 
 // Review implements Reviewer.
-func (r *reviewer) Review(ctx context.Context, request pipeline.Request) (pipeline.Result, error) {
+func (r *podReviewer) Review(ctx context.Context, request pipeline.Request) (pipeline.Result, error) {
+	p := r.inUse.Load()
 	request.Zoneless = r.zoneless
-	return r.inUse.Load().Review(ctx, request)
+	result, err := p.Review(ctx, request)
+	// The match condition lets some other workloads through. The reviewer cannot know which, so it reports them all.
+	if p.Settings().ReviewChanges && len(result.Verdict.Findings) > 0 && !result.Controlled &&
+		watched.IsWorkload(surroundings.KindOf(request.Root)) && p.Recognize(ctx, request.Root, request.Namespace) == nil {
+		result.Verdict.Findings = nil
+	}
+	return result, err
+}
+
+// renew replaces the pipeline with an equal one, so that results of the previous rules are not reused.
+func (r *podReviewer) renew() {
+	for p := r.inUse.Load(); !r.inUse.CompareAndSwap(p, p.With(*p.Settings(), p.State())); {
+		p = r.inUse.Load()
+	}
 }
 
 // applySettings switches subsequent reviews to the given settings.
-func (r *reviewer) applySettings(s settings.Settings) {
+func (r *podReviewer) applySettings(s settings.Settings) {
 	// The permission to read the mesh config is scoped to the initial namespace.
 	if inUse := r.initialSettings.Mesh.RootNamespace; s.Mesh.RootNamespace != inUse {
 		r.log.Warn("the change to mesh.rootNamespace takes effect after a restart; reinstall Sluice with it to grant permissions in that namespace",

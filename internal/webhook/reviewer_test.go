@@ -29,7 +29,7 @@ func TestReviewsUseTheCurrentSettings(t *testing.T) {
 	rules := pipeline.New(settings.Default(), surroundings.None{})
 	rules.Use(team)
 	var log bytes.Buffer
-	reviewer := newReviewer(rules, mesh{}, settings.Default(), "own:1", slog.New(slog.NewTextHandler(&log, nil)))
+	reviewer := newPodReviewer(rules, mesh{}, settings.Default(), "own:1", slog.New(slog.NewTextHandler(&log, nil)))
 	d := harnessFor(reviewer)
 	if answer := send(t, d.MutateHandler(), podReview(t).String()); answer.Patch == nil {
 		t.Error("the initial settings produce no patch")
@@ -61,7 +61,7 @@ func TestReviewsUseTheCurrentSettings(t *testing.T) {
 }
 
 func TestZonelessWebhookWarnsAboutEmptyRacks(t *testing.T) {
-	reviewer := newReviewer(pipeline.New(settings.Default(), surroundings.None{}), mesh{}, settings.Default(), "own:1", slog.New(slog.DiscardHandler))
+	reviewer := newPodReviewer(pipeline.New(settings.Default(), surroundings.None{}), mesh{}, settings.Default(), "own:1", slog.New(slog.DiscardHandler))
 	for _, zoneless := range []bool{false, true} {
 		reviewer.zoneless = zoneless
 		root, err := document.ParseJSON([]byte(`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-0","annotations":{"sluice.dev/rack":"enforce"}},

@@ -13,6 +13,8 @@ const (
 	MutatePath   = "/mutate"
 	ValidatePath = "/validate"
 	SettingsPath = "/settings"
+	// ReviewPath is the only one that the reviewer serves.
+	ReviewPath = "/review"
 )
 
 // systemNamespaces are always exempt, even if a webhook configuration matches them, because a
@@ -27,6 +29,7 @@ const mirrorAnnotation = "kubernetes.io/config.mirror"
 const (
 	create = "CREATE"
 	update = "UPDATE"
+	remove = "DELETE"
 )
 
 // outOfScope returns the response for a request that Sluice does not review. ok is false if it

@@ -25,7 +25,6 @@ import (
 	ctrlwebhook "sigs.k8s.io/controller-runtime/pkg/webhook"
 
 	"github.com/sluice-dev/sluice/certs"
-	"github.com/sluice-dev/sluice/identity/keeper"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/settings"
 )
@@ -85,7 +84,25 @@ type Cluster = kube.Cluster
 
 // Run serves until the context is canceled, and then drains. It returns an error if the server
 // fails to start or stops unexpectedly.
-func Run(ctx context.Context, options *Options) error {
+func Run(ctx context.Context, options *Options) error { return run(ctx, options, setUpPodWebhook) }
+
+// parts is what a kind of server adds to the certificates, metrics and draining that all have.
+type parts struct {
+	handlers map[string]http.Handler
+	ready    map[string]func(*http.Request) error
+}
+
+// server is one that has not been started.
+type server struct {
+	*Options
+	config   *rest.Config
+	manager  manager.Manager
+	counters *Metrics
+	// writes is false for a server that may neither record Events nor save its settings.
+	writes bool
+}
+
+func run(ctx context.Context, options *Options, setUp func(context.Context, *server) (*parts, error)) error {
 	host, port, err := splitListen(options.Listen)
 	if err != nil {
 		return err
@@ -104,9 +121,9 @@ func Run(ctx context.Context, options *Options) error {
 	if err != nil {
 		return err
 	}
-	var m manager.Manager
+	s := &server{Options: options, config: config}
 	if own {
-		if serverCerts, err = managedCertificates(config, options, func(reason, message string) { warnOnCertificateSecret(m, options, reason, message) }); err != nil {
+		if serverCerts, err = managedCertificates(config, options, s.warnOnCertificateSecret); err != nil {
 			return err
 		}
 	}
@@ -116,7 +133,7 @@ func Run(ctx context.Context, options *Options) error {
 	// net/http logs failed TLS handshakes to the default logger.
 	slog.SetDefault(options.Logger)
 
-	server := ctrlwebhook.NewServer(ctrlwebhook.Options{Host: host, Port: port, TLSOpts: []func(*tls.Config){func(c *tls.Config) {
+	listener := ctrlwebhook.NewServer(ctrlwebhook.Options{Host: host, Port: port, TLSOpts: []func(*tls.Config){func(c *tls.Config) {
 		c.GetCertificate = serverCerts.GetCertificate
 		// All supported API server versions use TLS 1.3.
 		c.MinVersion = tls.VersionTLS13
@@ -127,19 +144,9 @@ func Run(ctx context.Context, options *Options) error {
 	if err := kube.Ping(ctx, config); err != nil {
 		return err
 	}
-	if m, err = newManager(config, server, logger, options); err != nil {
+	if s.manager, err = newManager(config, listener, logger, options); err != nil {
 		return fmt.Errorf("creating the manager: %w", err)
 	}
-	if len(options.IdentityNamespaces) > 0 {
-		secrets, err := keeper.New(config, options.IdentityNamespaces, options.Logger)
-		if err == nil {
-			err = m.Add(secrets)
-		}
-		if err != nil {
-			return err
-		}
-	}
-
 	counters := NewMetrics()
 	// controller-runtime registers the same process metrics in a program that also has a controller.
 	metrics.Registry.Unregister(counters.process)
@@ -148,25 +155,20 @@ func Run(ctx context.Context, options *Options) error {
 		return err
 	}
 	defer metrics.Registry.Unregister(reported)
-	state, reviewer, err := setUpReviewer(ctx, config, m, options, counters)
+	s.counters = counters
+	added, err := setUp(ctx, s)
 	if err != nil {
 		return err
 	}
-	admission := NewAdmission(reviewer, options.Namespace, counters, options.Logger)
-	admission.TellOwners(m.GetEventRecorder("sluice"))
 	// The manager starts its webhook server only if GetWebhookServer is called.
-	handlers := m.GetWebhookServer()
 	var draining atomic.Bool
-	handlers.Register(MutatePath, closeWhenDraining(&draining, admission.MutateHandler()))
-	handlers.Register(ValidatePath, closeWhenDraining(&draining, admission.ValidateHandler()))
-	handlers.Register(SettingsPath, closeWhenDraining(&draining, admission.SettingsHandler()))
-
-	if err := addChecks(m, map[string]func(*http.Request) error{
-		"namespaces":  boolCheck(state.Synced, "the namespace cache has not synced yet"),
-		"certificate": func(*http.Request) error { return serverCerts.Check() },
-		"server":      server.StartedChecker(),
-		"draining":    boolCheck(func() bool { return !draining.Load() }, "the webhook is shutting down"),
-	}); err != nil {
+	for path, handler := range added.handlers {
+		s.manager.GetWebhookServer().Register(path, closeWhenDraining(&draining, handler))
+	}
+	added.ready["certificate"] = func(*http.Request) error { return serverCerts.Check() }
+	added.ready["server"] = listener.StartedChecker()
+	added.ready["draining"] = boolCheck(func() bool { return !draining.Load() }, "the webhook is shutting down")
+	if err := addChecks(s.manager, added.ready); err != nil {
 		return err
 	}
 
@@ -183,7 +185,7 @@ func Run(ctx context.Context, options *Options) error {
 		}
 	}()
 	options.Logger.Info("serving", "listen", options.Listen, "metrics", options.MetricsListen, "health", options.HealthListen, "cluster", config.Host)
-	return m.Start(serving)
+	return s.manager.Start(serving)
 }
 
 // newManager returns a manager that has not been started.

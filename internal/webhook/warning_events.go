@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/strs"
@@ -18,41 +18,46 @@ import (
 // administrators.
 
 // warnOnCertificateSecret records an Event on the certificate Secret.
-func warnOnCertificateSecret(m manager.Manager, options *Options, reason, message string) {
-	kept := options.Certificates.Secret
+func (s *server) warnOnCertificateSecret(reason, message string) {
+	kept := s.Certificates.Secret
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: kept.Namespace, Name: kept.Name}}
-	m.GetEventRecorder("sluice").Eventf(secret, nil, corev1.EventTypeWarning, reason, "LookAfterCertificates", "%s", message)
+	s.warn(secret, reason, "LookAfterCertificates", message)
 }
 
 // warnOnOwnPod records an Event on the webhook's pod.
-func warnOnOwnPod(m manager.Manager, options *Options, reason, action, message string) {
+func (s *server) warnOnOwnPod(reason, action, message string) {
 	name, err := os.Hostname()
-	if err != nil || options.Namespace == "" {
+	if err != nil || s.Namespace == "" {
 		return // running outside the cluster
 	}
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: options.Namespace, Name: name}}
-	m.GetEventRecorder("sluice").Eventf(pod, nil, corev1.EventTypeWarning, reason, action, "%s", strs.Truncate(stripControl(message), maxNote))
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: name}}
+	s.warn(pod, reason, action, strs.Truncate(stripControl(message), maxNote))
 }
 
 // warnOnSettings records an Event on the settings ConfigMap, where kubectl describe shows it.
 // Without a ConfigMap it uses the webhook's pod.
-func warnOnSettings(ctx context.Context, m manager.Manager, options *Options, message string) {
+func (s *server) warnOnSettings(ctx context.Context, message string) {
 	const reason, action = "SettingsBroken", "ReadSettings"
 	message = strings.ReplaceAll(message, "\n", "; ")
-	if options.SettingsConfigMap == "" {
-		warnOnOwnPod(m, options, reason, action, message)
+	if s.SettingsConfigMap == "" {
+		s.warnOnOwnPod(reason, action, message)
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
 	defer cancel()
 	written := &metav1.PartialObjectMetadata{}
 	written.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("ConfigMap"))
-	at := corev1.ObjectReference{APIVersion: "v1", Kind: "ConfigMap", Namespace: options.Namespace, Name: options.SettingsConfigMap}
+	at := corev1.ObjectReference{APIVersion: "v1", Kind: "ConfigMap", Namespace: s.Namespace, Name: s.SettingsConfigMap}
 	// kubectl describe matches Events by UID. Without one, the Event is still listed in the
 	// namespace.
-	if err := m.GetAPIReader().Get(ctx, client.ObjectKey{Namespace: at.Namespace, Name: at.Name}, written); err == nil {
+	if err := s.manager.GetAPIReader().Get(ctx, client.ObjectKey{Namespace: at.Namespace, Name: at.Name}, written); err == nil {
 		at.UID = written.UID
 	}
-	m.GetEventRecorder("sluice").Eventf(&at, nil, corev1.EventTypeWarning, reason, action, "%s",
-		strs.Truncate(stripControl("The settings are invalid and not in use: "+message), maxNote))
+	s.warn(&at, reason, action, strs.Truncate(stripControl("The settings are invalid and not in use: "+message), maxNote))
+}
+
+func (s *server) warn(regarding runtime.Object, reason, action, message string) {
+	if s.writes {
+		s.manager.GetEventRecorder("sluice").Eventf(regarding, nil, corev1.EventTypeWarning, reason, action, "%s", message)
+	}
 }

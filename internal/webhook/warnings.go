@@ -38,7 +38,10 @@ func (w *warnings) add(code, message, path string) {
 	if len(text)+len(place) > maxWarning {
 		text = strs.Truncate(text, max(maxWarning-len(place), maxWarning/2))
 	}
-	text = strs.Truncate(stripControl(text+place), maxWarning)
+	w.addText(strs.Truncate(stripControl(text+place), maxWarning))
+}
+
+func (w *warnings) addText(text string) {
 	if w.more > 0 || w.bytes+len(text) > maxWarnings-overflowReserve {
 		w.more++
 		return
