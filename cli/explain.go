@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/rules/reviewed"
 	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -94,6 +95,7 @@ func pages() []page {
 				{heading: "Symptom", text: rule.Symptom, verbatim: true},
 				{heading: "Cause", text: rule.Cause},
 				{heading: "Fix", text: fix},
+				{heading: "Admission", text: reviewed.AdmissionOf(rule.ID, rule.Subjects).String()},
 				{heading: "Waivers", text: rule.Unwaivable},
 				{heading: "Mesh modes", text: mesh.JoinModes(rule.Modes)},
 				{heading: "Versions", text: strings.TrimSpace(rule.Versions + " " + rule.Rollout())},

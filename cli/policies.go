@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/cli/app"
+	"github.com/sluice-dev/sluice/internal/rules/reviewed"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
@@ -45,6 +46,8 @@ type listedRule struct {
 	Fixable bool `json:"fixable"`
 	// Policy is the --policy path that defines the rule, or empty for a built-in rule.
 	Policy string `json:"policy,omitempty"`
+	// Admission says which webhook runs the rule on which objects, or why none does.
+	Admission reviewed.Admission `json:"admission"`
 }
 
 func policiesList(a *app.App) *cobra.Command {
@@ -54,8 +57,8 @@ func policiesList(a *app.App) *cobra.Command {
 		Short: "List built-in and custom rules",
 		Long: `List the built-in rules and, with --policy, your custom rules. Each line shows
 the ID to use in settings and waivers, the severity, whether "check --fix"
-supports the rule, and the mesh modes in which it applies. Run "sluice explain
-RULE" for the documentation of a built-in rule.`,
+supports the rule, the mesh modes in which it applies, and the webhooks that run
+it at admission. Run "sluice explain RULE" for the documentation of a rule.`,
 		Example: `  # Verify that custom rules load correctly
   sluice policies list --policy policies/
 
@@ -70,7 +73,9 @@ RULE" for the documentation of a built-in rule.`,
 			var all []listedRule
 			add := func(rules []policies.Rule, path string) {
 				for _, rule := range rules {
-					all = append(all, listedRule{rule.ID, rule.Title, rule.Severity, rule.Subjects, rule.Modes, rule.Mechanical, path})
+					all = append(all, listedRule{
+						rule.ID, rule.Title, rule.Severity, rule.Subjects, rule.Modes, rule.Mechanical, path, reviewed.AdmissionOf(rule.ID, rule.Subjects),
+					})
 				}
 			}
 			add(policies.Rules(), "")
@@ -92,7 +97,7 @@ RULE" for the documentation of a built-in rule.`,
 				if rule.Fixable {
 					fix = "--fix"
 				}
-				rows = append(rows, []string{rule.Rule, string(rule.Severity), fix, strings.ReplaceAll(mesh.JoinModes(rule.Modes), " ", ""), rule.Title})
+				rows = append(rows, []string{rule.Rule, string(rule.Severity), fix, strings.ReplaceAll(mesh.JoinModes(rule.Modes), " ", ""), rule.Admission.Brief(), rule.Title})
 			}
 			return a.WriteTable(nil, rows)
 		}),

@@ -114,11 +114,12 @@ func (f *Findings) disagreements(out *bytes.Buffer, skips []verdict.Skip) {
 	}
 }
 
-// severity formats a finding's severity, followed by its action if that is deny or audit.
+// severity formats a finding's severity, followed by its action if that is audit, or a deny that
+// admission applies.
 func (f *Findings) severity(finding *verdict.Finding) string {
 	text := string(finding.Severity)
 	switch {
-	case finding.Action == verdict.ActionDeny:
+	case finding.Action == verdict.ActionDeny && finding.NotDenied == "":
 		text += " (deny)"
 	case finding.Asked == verdict.ActionAudit:
 		text += " (audit)"

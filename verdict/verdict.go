@@ -71,7 +71,7 @@ type Finding struct {
 	// a controller, where a warning or denial would not reach a user.
 	Asked Action `json:"-"`
 	// NotDenied explains why a deny in the settings does not apply to this finding. It is empty if
-	// there is no such deny, or if it applies.
+	// there is no such deny, or if it applies. Action stays deny if only the lack of a webhook prevents it.
 	NotDenied string `json:"notDenied,omitempty"`
 	Message   string `json:"message"`
 	// Advice is the fix for this specific finding. It is empty if the rule's general fix applies.

@@ -16,7 +16,7 @@ import (
 var Classes = []facts.Class{
 	{Subjects: []facts.Subject{facts.ACL}, Meaning: "one operation of an ACL, from a RoleBinding, an operator's KafkaUser or KafkaACL, a resource of Jikkou or Crossplane, or a kafka-acls command that a pod runs", Table: aclTable},
 	{Subjects: []facts.Subject{facts.ClientSetting}, Meaning: "a setting in a pod or ConfigMap that selects a client's Kafka protocol version", Table: clientSettingTable},
-	{Subjects: []facts.Subject{facts.Connection}, Meaning: "a connection between pods in the manifests that is blocked before it reaches Kafka or ZooKeeper", Table: connectionTable},
+	{Subjects: []facts.Subject{facts.Connection}, Meaning: "a connection between pods that is blocked before it reaches Kafka or ZooKeeper", Table: connectionTable},
 	{Subjects: []facts.Subject{facts.Dial}, Meaning: "a command in a pod that opens a connection, as a port check or to send a request", Table: dialTable},
 	{Subjects: []facts.Subject{facts.Job}, Meaning: "the pod of a Job or CronJob that runs Kafka, ZooKeeper or their tools", Table: jobTable},
 	{Subjects: []facts.Subject{facts.MeshIdentity}, Meaning: "a reason why mesh identity does not work on a Kafka node, given the settings and the other nodes of its cluster", Table: identityProblemTable},

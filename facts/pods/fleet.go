@@ -17,8 +17,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// fleetFacts compare a process with other workloads of its cluster. They need the manifests,
-// because the webhook sees one object at a time.
+// fleetFacts compare a process with other workloads of its cluster. They need the manifests or the
+// reviewer, because the pod webhook sees one object at a time.
 var fleetFacts = []facts.Row{
 	facts.Boolean("controllers_disagree",
 		"whether a broker and its controllers in another StatefulSet have different authorization settings",

@@ -15,7 +15,7 @@ const subject facts.Subject = "rest-api"
 // Class describes such an API.
 var Class = facts.Class{
 	Subjects: []facts.Subject{subject},
-	Meaning:  "the REST API of Kafka Connect, a schema registry, a bridge, ksqlDB or Cruise Control; the webhook does not see policies, so it has no such subject",
+	Meaning:  "the REST API of Kafka Connect, a schema registry, a bridge, ksqlDB or Cruise Control; the pod webhook does not see policies, so it has no such subject",
 	Table: []facts.Row{
 		facts.Text("subject", []string{string(subject)},
 			"the subject name",

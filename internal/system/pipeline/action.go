@@ -9,7 +9,9 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/findings"
 	"github.com/sluice-dev/sluice/internal/rules/lossfacts"
+	"github.com/sluice-dev/sluice/internal/rules/reviewed"
 	"github.com/sluice-dev/sluice/policies"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -40,6 +42,9 @@ func (p *Pipeline) addFindings(result *Result, findings []policies.Finding, root
 			continue
 		}
 		p.setAction(&finding, &findings[i], namespace, exemption)
+		if locations.document != nil && finding.Action == verdict.ActionDeny {
+			finding.NotDenied = p.notDenied(&findings[i], result.Object, root, w)
+		}
 		finding.Fix = locations.fix(findings[i].Repair)
 		if operator != nil && locations.document != nil && finding.Object == result.Object {
 			finding.Fix = &verdict.Fix{File: finding.File, Refused: fmt.Sprintf("%s would revert a change here; make it in the %s", operator.Operator, operator.Resource)}
@@ -78,6 +83,21 @@ func (p *Pipeline) setAction(finding *verdict.Finding, found *policies.Finding, 
 	case unseen:
 		finding.NotDenied = fmt.Sprintf("%s: deny does not apply to a rule added in Sluice %s; to deny it, name the rule in actions.rules or set actions.denyUpTo to %[2]q", key, found.Since)
 	}
+}
+
+// notDenied explains why admission would accept an object from a file despite a finding that is set to
+// deny, or returns "". The action stays, because CI relies on it to fail the check.
+func (p *Pipeline) notDenied(found *policies.Finding, checked verdict.Object, root *document.Node, w *workload.Workload) string {
+	rule, _ := p.engine.Lookup(found.Rule)
+	finding := reviewed.Finding{Rule: rule.ID, Subjects: rule.Subjects, Kind: surroundings.KindOf(root), Recognized: w != nil}
+	if found.Object != checked {
+		finding.In = surroundings.KindOf(found.In.Root)
+	}
+	why := finding.NotDenied(reviewed.Installed{Reviewer: p.settings.ReviewChanges, RolesController: p.settings.Roles.Controller != ""})
+	if why == "" {
+		return ""
+	}
+	return "the deny fails sluice check, but " + why
 }
 
 // exemptionOf describes an object that is only audited, and returns "" for any other. Denying a

@@ -18,8 +18,7 @@ package sluice.security
 #     INFO 127.0.0.6 - - [29/Dec/2026:10:15:02 +0000] "DELETE /connectors/billing.archive HTTP/1.1" 204 0 "-" "curl/7.88.1" 31 (org.apache.kafka.connect.runtime.rest.RestServer)
 #   cause: |
 #     None of these servers authenticates its clients by default, and Kafka's ACLs see only the server. No
-#     AuthorizationPolicy or NetworkPolicy keeps a pod of another namespace off the port. The webhook
-#     does not read policies, so only sluice check and sluice audit report this.
+#     AuthorizationPolicy or NetworkPolicy keeps a pod of another namespace off the port.
 #   fix: |
 #     Grant subjects and connectors in Roles, and apply the AuthorizationPolicy and the EnvoyFilter
 #     that sluice companions prints. Without a sidecar, or for a server that Roles do not cover, limit
