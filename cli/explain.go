@@ -21,17 +21,20 @@ import (
 )
 
 func explainCommand(a *app.App) *cobra.Command {
-	return &cobra.Command{
+	command := &cobra.Command{
 		Use:   "explain [CODE]",
 		Short: "Show the documentation of a rule or reason code",
 		Long: `Show the documentation of a code that a report prints in brackets: the rule
 behind a finding, or the reason for a change or skip. Without an argument, list
-all codes.`,
+all codes. With --policy, your custom rules are included.`,
 		Example: `  # Explain why the quorum was changed to listen on all addresses
   sluice explain quorum-listen/set
 
   # Show what a rule checks and how to fix a violation
   sluice explain mesh/app-before-proxy
+
+  # Show a custom rule
+  sluice explain --policy policies/ acme/owner
 
   # List all codes
   sluice explain`,
@@ -41,7 +44,8 @@ all codes.`,
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
 			var offered []string
-			for _, page := range pages() {
+			custom, _ := a.TeamRules() // a completion cannot report an error
+			for _, page := range pages(custom) {
 				if !strings.HasPrefix(page.code, prefix) {
 					continue
 				}
@@ -50,12 +54,18 @@ all codes.`,
 			return offered, cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: app.Running(func(_ context.Context, arguments []string) error {
-			if len(arguments) == 0 {
-				return listPages(a)
+			custom, err := a.TeamRules()
+			if err != nil {
+				return err
 			}
-			return printPage(a, arguments[0])
+			if len(arguments) == 0 {
+				return listPages(a, pages(custom))
+			}
+			return printPage(a, pages(custom), arguments[0])
 		}),
 	}
+	a.PolicyFlag(command)
+	return command
 }
 
 // page is the documentation of one code.
@@ -70,8 +80,9 @@ type section struct {
 	verbatim      bool
 }
 
-// pages returns the pages of all reason codes and then all rules, each sorted by code.
-func pages() []page {
+// pages returns the pages of all reason codes and then the built-in rules, each sorted by code,
+// followed by those of custom rules.
+func pages(custom []*policies.Bundle) []page {
 	var all []page
 	for _, reason := range verdict.Reasons() {
 		all = append(all, page{
@@ -82,14 +93,18 @@ func pages() []page {
 			},
 		})
 	}
-	for _, rule := range policies.Rules() {
+	rules := policies.Rules()
+	for _, bundle := range custom {
+		rules = append(rules, bundle.Rules()...)
+	}
+	for _, rule := range rules {
 		fix := rule.Fix
 		if rule.Mechanical {
 			fix += " sluice check --fix applies this fix when it is unambiguous."
 		}
 		subjects := strs.Of(rule.Subjects, func(subject facts.Subject) string { return string(subject) })
 		all = append(all, page{
-			code: rule.ID, kind: fmt.Sprintf("rule, severity %s, applies to %s", rule.Severity, strings.Join(subjects, ", ")), title: rule.Title,
+			code: rule.ID, kind: fmt.Sprintf("rule, severity %s, applies to %s", rule.Severity, strings.Join(subjects, ", ")), title: cmp.Or(rule.Title, rule.ID),
 			sections: []section{
 				{text: rule.Description},
 				{heading: "Symptom", text: rule.Symptom, verbatim: true},
@@ -106,21 +121,24 @@ func pages() []page {
 	return all
 }
 
-func listPages(a *app.App) error {
+func listPages(a *app.App, all []page) error {
 	var rows [][]string
-	for _, page := range pages() {
+	for _, page := range all {
 		rows = append(rows, []string{page.code, page.title})
 	}
 	return a.WriteTable(nil, rows)
 }
 
-func printPage(a *app.App, code string) error {
+func printPage(a *app.App, all []page, code string) error {
 	// Accept a code copied from a report with its brackets.
 	code = strings.Trim(code, "[] ")
-	all := pages()
 	at := slices.IndexFunc(all, func(p page) bool { return p.code == code })
 	if at < 0 {
-		return unknown("code", code, strs.Of(all, func(p page) string { return p.code }), "sluice explain")
+		err := unknown("code", code, strs.Of(all, func(p page) string { return p.code }), "sluice explain")
+		if len(a.PolicyPaths) == 0 && strings.Contains(code, "/") {
+			return fmt.Errorf("%w (for a custom rule, add --policy PATH)", err)
+		}
+		return err
 	}
 	found, style := all[at], a.OutputStyle()
 	var text strings.Builder

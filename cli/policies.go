@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/cli/app"
 	"github.com/sluice-dev/sluice/internal/rules/reviewed"
+	"github.com/sluice-dev/sluice/internal/rules/rulelint"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
@@ -21,7 +22,7 @@ func policiesCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "policies",
 		Short: "List rules and test custom rules",
-		Long: `List the rules that check and the webhook evaluate, and run the Rego tests of
+		Long: `List the rules that check and the webhooks evaluate, and run the Rego tests of
 custom rules.`,
 		Example: `  # List the built-in rules
   sluice policies list
@@ -114,7 +115,8 @@ func policiesTest(a *app.App) *cobra.Command {
 		Short: "Run the Rego tests of a set of rules",
 		Long: `Run the Rego rules whose names start with test_, like "opa test", and report the
 lines that no test covers. Tests can start from data.sluice.clean, a set of
-facts that violates no rule. Without an argument, test the built-in rules.
+facts that violates no rule. A failed test shows the output of print. Without an
+argument, test the built-in rules.
 
 Exit codes:
   0  all tests passed
@@ -131,6 +133,9 @@ Exit codes:
 			report, err := run(ctx)
 			if err != nil {
 				return err
+			}
+			for _, warning := range rulelint.Warnings(report) {
+				a.Warn(warning)
 			}
 			if report.Passed+len(report.Failed) == 0 {
 				return errors.New("no tests found; the name of a test rule must start with test_")

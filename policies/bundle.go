@@ -19,6 +19,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/rules/rulelint"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -28,6 +29,7 @@ type Bundle struct {
 	Path    string
 	set     *ruleSet
 	queries map[facts.Subject]*query
+	notes
 }
 
 // ruleID matches a valid rule ID.
@@ -42,16 +44,23 @@ var unsafeBuiltins = []string{"http.send", "net.lookup_ip_addr", "opa.runtime", 
 
 // Load reads rules from a directory or an OPA bundle (.tar.gz), skipping hidden files and tests. A
 // file is a rule if its METADATA sets custom.rule; other files are libraries. All rules are
-// compiled, so Load reports any compile errors.
+// compiled, so Load reports any compile errors. Rules in conftest's style are an error if the bundle has
+// no others.
 func Load(path string) (*Bundle, error) {
-	files, err := readFiles(path, func(name string) bool { return strings.HasSuffix(name, "_test.rego") })
+	files, err := readFiles(path, isTestFile)
 	if err != nil {
 		return nil, err
 	}
-	b := &Bundle{Path: path, set: &ruleSet{}, queries: make(map[facts.Subject]*query)}
+	modules := modulesOf(files)
+	if !slices.ContainsFunc(modules, rulelint.Reports) {
+		if err := errors.Join(rulelint.Heads(modules)...); err != nil {
+			return nil, err
+		}
+	}
+	b := &Bundle{Path: path, set: &ruleSet{}, queries: make(map[facts.Subject]*query), notes: notesOn(modules)}
 	for i := range files.Modules {
 		module := files.Modules[i].Parsed
-		if !slices.ContainsFunc(module.Annotations, namesRule) {
+		if !rulelint.NamesRule(module) {
 			continue
 		}
 		rule, err := ruleOf(module)
@@ -104,6 +113,9 @@ func readFiles(path string, skip func(name string) bool) (*bundle.Bundle, error)
 		reader = reader.WithBaseDir(path)
 	}
 	read, err := reader.Read()
+	if err != nil && strings.Contains(err.Error(), "`contains` keyword is required") { // deny[msg] {...}, as in older conftest policies
+		err = fmt.Errorf("%w\nRules use Rego v1; %s", err, rulelint.Form)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("reading policies from %s: %w", path, err)
 	}
@@ -135,8 +147,6 @@ func (d decoding) NextFile() (*bundle.Descriptor, error) {
 func isHidden(name string) bool {
 	return strings.HasPrefix(name, ".") && name != "." && name != ".." && name != ".manifest"
 }
-
-func namesRule(annotations *ast.Annotations) bool { return annotations.Custom["rule"] != nil }
 
 // validate checks a custom rule's metadata and fills in defaults.
 func (b *Bundle) validate(rule *Rule) error {

@@ -14,6 +14,7 @@ import (
 	semver "k8s.io/apimachinery/pkg/util/version"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/rules/rulelint"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -199,16 +200,6 @@ func (l *linter) known(fact string) bool {
 	})
 }
 
-// row returns a fact of the rule's subjects, with the values that it has in any of them.
-func (l *linter) row(fact string) (merged facts.Definition, ok bool) {
-	for _, subject := range l.rule.Subjects {
-		if row, found := classOf(subject).Row(fact); found {
-			merged.Kind, merged.Values, ok = row.Kind, slices.Concat(merged.Values, row.Values), true
-		}
-	}
-	return merged, ok
-}
-
 // comparisons checks that facts exist and are compared with values that they can have.
 func (l *linter) comparisons(rule *ast.Rule) {
 	ast.WalkRefs(rule, func(ref ast.Ref) bool {
@@ -222,19 +213,9 @@ func (l *linter) comparisons(rule *ast.Rule) {
 		}
 		return false
 	})
-	ast.WalkExprs(rule, func(expr *ast.Expr) bool {
-		fact, value := compared(expr)
-		row, ok := l.row(fact)
-		if !ok || value == nil {
-			return false
-		}
-		if kind := facts.Kind(ast.ValueName(value)); kind != row.Kind {
-			l.complain(expr.Location, "the fact %s is a %s, and can never be %v", fact, row.Kind, value)
-		} else if len(row.Values) > 0 && !slices.Contains(row.Values, textOf(ast.NewTerm(value))) {
-			l.complain(expr.Location, "the fact %s can never be %v; valid values are %q", fact, value, row.Values)
-		}
-		return false
-	})
+	for _, err := range rulelint.Values(rule, classesOf(l.rule.Subjects)) {
+		l.complaints = append(l.complaints, err.Error())
+	}
 }
 
 func isEquality(expr *ast.Expr) bool {

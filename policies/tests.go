@@ -31,6 +31,8 @@ type TestReport struct {
 	Coverage float64 `json:"coverage"`
 	// Uncovered lists the remaining lines, such as "host-port.rego:12".
 	Uncovered []string `json:"uncovered"`
+
+	notes
 }
 
 // FailedTest is the name, location and output of a failed Rego test.
@@ -66,7 +68,13 @@ func Test(ctx context.Context, path string) (*TestReport, error) {
 	for i := range files.Modules {
 		modules[files.Modules[i].Parsed.Package.Location.File] = files.Modules[i].Parsed
 	}
-	return test(ctx, modules, files.Data)
+	warnings := notesOn(modulesOf(files))
+	report, err := test(ctx, modules, files.Data)
+	if err != nil {
+		return nil, err
+	}
+	report.notes = warnings
+	return report, nil
 }
 
 func addModule(modules map[string]*ast.Module, files fs.FS, name string) error {
@@ -91,7 +99,7 @@ func test(ctx context.Context, modules map[string]*ast.Module, data map[string]a
 	store, coverage, report := inmem.NewFromObject(data), cover.New(), &TestReport{Failed: []FailedTest{}, Uncovered: []string{}}
 	err := storage.Txn(ctx, store, storage.TransactionParams{Write: true}, func(txn storage.Transaction) error {
 		results, err := tester.NewRunner().
-			SetCompiler(ast.NewCompiler().WithStrict(true)).SetStore(store).SetModules(modules).
+			SetCompiler(ast.NewCompiler().WithStrict(true).WithEnablePrintStatements(true)).CapturePrintOutput(true).SetStore(store).SetModules(modules).
 			SetCoverageQueryTracer(coverage).RaiseBuiltinErrors(true).RunTests(ctx, txn)
 		if err != nil {
 			return err
@@ -101,7 +109,7 @@ func test(ctx context.Context, modules map[string]*ast.Module, data map[string]a
 				report.Passed++
 				continue
 			}
-			report.Failed = append(report.Failed, FailedTest{result.Name, result.Location.String(), result.String()})
+			report.Failed = append(report.Failed, FailedTest{result.Name, result.Location.String(), outputOf(result)})
 		}
 		return nil
 	})
@@ -112,12 +120,21 @@ func test(ctx context.Context, modules map[string]*ast.Module, data map[string]a
 	return report, nil
 }
 
+// outputOf returns a test's outcome, followed by what it printed.
+func outputOf(result *tester.Result) string {
+	lines := []string{strings.TrimSpace(result.String())}
+	for line := range strings.Lines(string(result.Output)) {
+		lines = append(lines, "  "+strings.TrimSuffix(line, "\n"))
+	}
+	return strings.Join(lines, "\n")
+}
+
 // cover adds the coverage of the non-test modules to the report.
 func (r *TestReport) cover(modules map[string]*ast.Module, coverage *cover.Cover) {
 	reached := coverage.Report(modules)
 	covered, all := 0, 0
 	for name := range modules {
-		if strings.HasSuffix(name, "_test.rego") {
+		if isTestFile(name) {
 			continue
 		}
 		file := reached.Files[name]

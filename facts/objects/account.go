@@ -3,6 +3,7 @@ package objects
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"regexp"
 	"slices"
 	"strings"
@@ -129,4 +130,40 @@ func (a *acl) otherNamespace() any {
 		return ""
 	}
 	return client
+}
+
+// labeledNamespace is a namespace, whose labels may be unknown.
+type labeledNamespace struct {
+	name   string
+	labels map[string]string
+	known  bool
+}
+
+func namespaceNamed(ctx context.Context, name string, state surroundings.Surroundings) labeledNamespace {
+	found, known := state.Namespace(ctx, name)
+	return labeledNamespace{name, found.Labels, known == surroundings.Found}
+}
+
+// labelsFact returns the labels as JSON, because a fact is a scalar.
+func (n labeledNamespace) labelsFact() string {
+	if !n.known {
+		return string(mesh.Unknown)
+	}
+	if len(n.labels) == 0 {
+		return "{}"
+	}
+	text, _ := json.Marshal(n.labels) // a map of strings cannot fail
+	return string(text)
+}
+
+func (a *acl) namespaceOfAccount(ctx context.Context, state surroundings.Surroundings) labeledNamespace {
+	switch {
+	case a.isAccount() && len(a.accounts) == 1:
+		return namespaceNamed(ctx, a.accounts[0].namespace, state)
+	case a.isAccount(), a.byMesh && a.principalKind() == "named", a.principalKind() == string(mesh.Unknown):
+		// A NAMESPACE-ACCOUNT name fits several visible namespaces or none, or the principal has variables.
+		return labeledNamespace{name: string(mesh.Unknown)}
+	default:
+		return labeledNamespace{known: true}
+	}
 }

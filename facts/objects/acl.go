@@ -44,6 +44,15 @@ var aclTable = append([]facts.Row{
 	facts.Text("account_exists", facts.Answers,
 		"whether that service account exists; unknown unless the input includes it or has a complete listing of its namespace, as written by sluice context export",
 		func(a *acl) any { return string(a.exists) }, (*acl).principalPlace),
+	facts.Text("account_namespace", nil,
+		"that service account's namespace; empty if the principal is not a service account, unknown if it is ambiguous or has variables",
+		func(a *acl) any { return a.accountNamespace.name }, (*acl).principalPlace),
+	facts.Text("account_namespace_labels", nil,
+		"that namespace's labels as a JSON object, for json.unmarshal; unknown if the Namespace is not visible or does not exist, {} if the principal is not a service account",
+		func(a *acl) any { return a.accountNamespace.labelsFact() }, (*acl).principalPlace),
+	facts.Text("namespace_labels", nil,
+		"the labels of the granting object's namespace as a JSON object; unknown if the Namespace is not visible",
+		func(a *acl) any { return a.ownNamespace.labelsFact() }, (*acl).whole),
 	facts.Text("other_namespace", nil,
 		"the client's namespace if it differs from the cluster's; empty otherwise, or if either is unknown",
 		(*acl).otherNamespace, (*acl).principalPlace),
@@ -107,6 +116,8 @@ type acl struct {
 	accounts []serviceAccount
 	exists   mesh.Answer
 	waypoint string
+	// ownNamespace is that of the granting object.
+	accountNamespace, ownNamespace labeledNamespace
 
 	inMesh mesh.Answer
 	mode   mesh.Mode

@@ -49,6 +49,7 @@ func finishACLs(ctx context.Context, all []*acl, state surroundings.Surroundings
 		a.mode = mesh.Of(ctx, mesh.FindSidecar(nil), a.Name.Namespace, state).Mode()
 		a.accounts = accountsOf(ctx, a, state)
 		a.exists = a.anyAccountExists(ctx, state)
+		a.accountNamespace, a.ownNamespace = a.namespaceOfAccount(ctx, state), namespaceNamed(ctx, a.Name.Namespace, state)
 		a.waypoint = a.allowedWaypoint(ctx, state)
 		written, err := a.bindings()
 		if err != nil || a.permission != "allow" || a.origin == string(aclsource.FromRole) { // the subjects of a Role overlap by design

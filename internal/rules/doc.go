@@ -3,6 +3,7 @@
 //
 //   - subjects has the table of all subjects, including those of package facts.
 //   - reviewed lists the kinds that the reviewer receives, and says which webhook runs a rule.
+//   - rulelint finds Rego that compiles, but can never report anything.
 //   - rolefacts describes the Kafka rules of a Role, and the clusters that Roles apply to.
 //   - featurefacts describes whether the plugin's optional features take effect.
 //   - koperatorfacts describes the listeners of a KafkaCluster.

@@ -8,6 +8,7 @@ import (
 	"github.com/fsnotify/fsnotify"
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/sluice-dev/sluice/internal/rules/rulelint"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/settings"
@@ -47,6 +48,9 @@ func (t *customRules) load() {
 		} else {
 			t.working[path] = read
 			t.log.Info("loaded policies", "path", path, "rules", len(read.Rules()))
+			for _, warning := range rulelint.Warnings(read) {
+				t.log.Warn("a custom rule cannot work as written", "path", path, "warning", warning)
+			}
 		}
 		if working := t.working[path]; working != nil {
 			all = append(all, working)

@@ -90,3 +90,19 @@ func TestInvalidCustomRulesKeepTheLastValidOnes(t *testing.T) {
 		t.Errorf("the metric is %v with valid rules", value)
 	}
 }
+
+func TestAConftestRuleIsLoggedAndTheOthersStayInUse(t *testing.T) {
+	directory := t.TempDir()
+	rule := strings.ReplaceAll(customRule, "NAME", "first") + "\ndeny contains \"no\" if input.subject == \"broker\"\n"
+	if err := os.WriteFile(filepath.Join(directory, "rule.rego"), []byte(rule), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	var log strings.Builder
+	var used []*policies.Bundle
+	broken := NewMetrics().policiesBroken
+	newCustomRules([]string{directory}, broken, func(bundles ...*policies.Bundle) { used = bundles },
+		func(message string) { t.Error(message) }, slog.New(slog.NewTextHandler(&log, nil))).load()
+	if len(used) != 1 || testutil.ToFloat64(broken) != 0 || !strings.Contains(log.String(), "never evaluates a rule named deny") {
+		t.Errorf("%d bundles are in use, and the log is %s", len(used), &log)
+	}
+}

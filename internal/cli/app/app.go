@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/findings/unread"
+	"github.com/sluice-dev/sluice/internal/rules/rulelint"
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/settings"
@@ -131,12 +132,16 @@ func (a *App) PolicyFlag(command *cobra.Command) {
 	_ = command.MarkFlagDirname("policy")
 }
 
-// TeamRules returns the custom rule bundles named by --policy. Each is loaded only once.
+// TeamRules returns the custom rule bundles named by --policy. Each is loaded, and its warnings are
+// printed, only once.
 func (a *App) TeamRules() ([]*policies.Bundle, error) {
 	for _, path := range a.PolicyPaths[len(a.customRules):] {
 		read, err := policies.Load(path)
 		if err != nil {
 			return nil, Exit(ExitUnusable, err)
+		}
+		for _, warning := range rulelint.Warnings(read) {
+			a.Warn(warning)
 		}
 		a.customRules = append(a.customRules, read)
 	}
