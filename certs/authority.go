@@ -34,6 +34,8 @@ type Authority struct {
 
 	// current is the state that was last read or written, without the CA key.
 	current atomic.Pointer[state]
+	// memory replaces the Secret if there is none. Only reconcile uses it.
+	memory state
 	// unpublished holds the reason why API servers may not trust the leaf, or a nil error.
 	unpublished atomic.Pointer[error]
 	metrics     *Metrics
@@ -124,8 +126,12 @@ func (a *Authority) reconcile(ctx context.Context) error {
 	// A replica that loses a write race finds the winner's result on the next read. Many losses in
 	// a row indicate another problem.
 	const races = 5
+	sync := a.syncSecret
+	if a.inMemory() {
+		sync = a.syncMemory
+	}
 	for range races {
-		s, err := a.syncSecret(ctx)
+		s, err := sync(ctx)
 		if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
 			continue
 		}

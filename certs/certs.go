@@ -9,6 +9,8 @@
 // A new CA is published before it signs, and an old CA stays published until every leaf that it
 // could have signed has expired. An API server with the published bundle therefore trusts every
 // leaf that a replica may serve.
+//
+// Without a Secret, each replica keeps a CA of its own in memory, and adds it to the caBundle.
 package certs
 
 import (
@@ -26,7 +28,8 @@ import (
 
 // Options configures an Authority.
 type Options struct {
-	// Secret stores the certificates and keys. It is created if it does not exist.
+	// Secret stores the certificates and keys. It is created if it does not exist. If its name is
+	// empty, they stay in memory, and the CA is added to those that the caBundle already has.
 	Secret types.NamespacedName
 	// Service optionally names a Service in the same namespace to own the Secret, so that
 	// uninstalling leaves no keys behind.
@@ -94,7 +97,7 @@ func (l Lifetimes) check() error {
 
 // complete validates the options and fills in defaults.
 func (o *Options) complete() error {
-	if o.Secret.Namespace == "" || o.Secret.Name == "" {
+	if !o.inMemory() && o.Secret.Namespace == "" {
 		return errors.New("the certificate Secret needs a namespace and a name")
 	}
 	if len(o.Names) == 0 || slices.Contains(o.Names, "") {

@@ -63,7 +63,6 @@ func (a *Authority) publish(ctx context.Context, s *state) error {
 // It does not use server-side apply. An applier co-owns each webhook that it names, so an installer
 // that drops the webhook would leave a remnant, which the API server rejects.
 func (a *Authority) publishTo(ctx context.Context, kind, name string, s *state) (trusted bool, split []string, err error) {
-	bundle := s.bundle()
 	err = retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		configuration, webhooks, err := a.configuration(ctx, kind, name)
 		if trusted = err == nil; err != nil {
@@ -73,6 +72,10 @@ func (a *Authority) publishTo(ctx context.Context, kind, name string, s *state) 
 		patch := client.StrategicMergeFrom(configuration.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
 		stale := false
 		for _, webhook := range webhooks {
+			bundle := s.bundle()
+			if a.inMemory() {
+				bundle = s.joined(a.now(), webhook.CABundle)
+			}
 			if bytes.Equal(webhook.CABundle, bundle) {
 				continue
 			}
