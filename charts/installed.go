@@ -3,6 +3,7 @@ package charts
 import (
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -19,7 +20,7 @@ type Installed struct {
 	Name, Version, Service string
 	// Settings is the text of the webhook's settings file.
 	Settings string
-	// Image is the webhook's image; empty without a Deployment.
+	// Image is the webhook's image, or else the reviewer's; empty without either.
 	Image string
 	// ImageTooOld reports that Image was installed before the webhook had all flags that this
 	// chart passes. templates/NOTES.txt makes the same check for Helm.
@@ -60,7 +61,7 @@ func Read(release Release, objects []map[string]any, given map[string]any) (Inst
 			continue
 		}
 		value := row.read(f)
-		if value == nil {
+		if value == nil || f.byReviewer && slices.Contains(webhookValues, row.path) {
 			installed.Untold = append(installed.Untold, row.path)
 			continue
 		}

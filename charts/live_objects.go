@@ -18,6 +18,8 @@ type liveObjects struct {
 	name                            string
 	deployment, container, settings object
 	labels                          map[string]any
+	// byReviewer is true if there is no webhook, and deployment and container are the reviewer's.
+	byReviewer bool
 }
 
 func (f *liveObjects) prepare() {
@@ -31,22 +33,19 @@ func (f *liveObjects) prepare() {
 			f.name, _ = f.deployment.at("metadata", "name").(string)
 		}
 	}
-	containers, _ := f.deployment.at("spec", "template", "spec", "containers").([]any)
-	for _, each := range containers {
-		if container, ok := each.(map[string]any); ok && container["name"] == "sluice" {
-			f.container = container
-		}
+	if f.container = containerOf(f.deployment, "sluice"); f.deployment == nil {
+		f.useReviewer()
 	}
 	f.settings = f.one("ConfigMap", f.name)
 	f.labels = f.common()
 }
 
 // one returns the object with that kind and name, or nil. An empty name matches the first object of
-// the kind that is not the controller's.
+// the kind that is neither the controller's nor the reviewer's.
 func (f *liveObjects) one(kind, name string) object {
 	for _, each := range f.objects {
 		own, _ := each.at("metadata", "name").(string)
-		if each["kind"] == kind && (name == "" && !strings.HasSuffix(own, controllerSuffix) || own == name) {
+		if each["kind"] == kind && (name == "" && !strings.HasSuffix(own, controllerSuffix) && !ofReviewer(each) || own == name) {
 			return each
 		}
 	}
@@ -164,7 +163,9 @@ func (f *liveObjects) parsedSettings() any {
 	if image, ok := f.chartWaitImage(); ok && at(settings, "images", "wait") == image {
 		delete(mappingOf(settings["images"]), "wait")
 	}
-	delete(settings, "roles") // the chart derives it from rbacSync
+	// The chart derives these from rbacSync and reviewer.
+	delete(settings, "roles")
+	delete(settings, "reviewChanges")
 	return settings
 }
 
@@ -217,13 +218,39 @@ func port(flag string) func(*liveObjects) any {
 		if err != nil {
 			return nil
 		}
+		if f.byReviewer && f.deployment.at("spec", "template", "spec", "hostNetwork") == true {
+			number -= reviewerPortOffset
+		}
 		return float64(number)
 	}
 }
 
 // webhook returns the first mutating webhook, or nil.
 func (f *liveObjects) webhook() object {
-	webhooks := listOf(f.one("MutatingWebhookConfiguration", "").at("webhooks"))
+	return firstWebhook(f.one("MutatingWebhookConfiguration", ""))
+}
+
+// namespaceExpressions returns the requirements of the namespaceSelector that all webhooks share.
+func (f *liveObjects) namespaceExpressions() []any {
+	webhook := f.webhook()
+	if webhook == nil {
+		webhook = f.reviewerWebhook()
+	}
+	return listOf(webhook.at("namespaceSelector", "matchExpressions"))
+}
+
+// configurationName returns the name of the pod webhook's configuration of a kind, which the reviewer has in a flag.
+func configurationName(kind, flag string) func(*liveObjects) any {
+	return func(f *liveObjects) any {
+		if f.byReviewer {
+			return f.flag(flag)
+		}
+		return f.one(kind, "").at("metadata", "name")
+	}
+}
+
+func firstWebhook(configuration object) object {
+	webhooks := listOf(configuration.at("webhooks"))
 	if len(webhooks) == 0 {
 		return nil
 	}
@@ -274,4 +301,32 @@ func (f *liveObjects) podMapping(field string) any {
 		return mapping
 	}
 	return map[string]any{}
+}
+
+// podMetadata returns the labels or annotations that a value added to a Deployment's pods. own are the chart's.
+func (f *liveObjects) podMetadata(deployment object, value, field string, own ...string) map[string]any {
+	added := without(mappingOf(deployment.at("spec", "template", "metadata", field)), f.labels)
+	for _, key := range own {
+		delete(added, key)
+	}
+	return f.ours(deployment, value, added, "f:spec", "f:template", "f:metadata", "f:"+field)
+}
+
+// containerOf returns the named container of a Deployment, or nil.
+func containerOf(deployment object, name string) object {
+	for _, container := range listOf(deployment.at("spec", "template", "spec", "containers")) {
+		if at(container, "name") == name {
+			return mappingOf(container)
+		}
+	}
+	return nil
+}
+
+func goMemoryLimit(container object) any {
+	for _, variable := range listOf(container.at("env")) {
+		if at(variable, "name") == "GOMEMLIMIT" {
+			return at(variable, "value")
+		}
+	}
+	return ""
 }

@@ -34,20 +34,13 @@ func (f *liveObjects) rbacSync() any {
 		_ = yaml.Unmarshal([]byte(text), &values) // on an error, the config file's clusters remain
 	}
 	delete(values, "cni")
-	pod := func(value, field string, own map[string]any) map[string]any {
-		return f.ours(deployment, "rbacSync."+value,
-			without(without(mappingOf(deployment.at("spec", "template", "metadata", field)), f.labels), own), "f:spec", "f:template", "f:metadata", "f:"+field)
-	}
 	values["enabled"], values["replicas"] = true, deployment.at("spec", "replicas")
 	values["sidecar"] = deployment.at("spec", "template", "metadata", "labels", "sidecar.istio.io/inject") != "false"
-	values["podLabels"] = pod("podLabels", "labels", map[string]any{"sidecar.istio.io/inject": nil})
-	values["podAnnotations"] = pod("podAnnotations", "annotations", map[string]any{
-		"sluice.dev/settings-checksum": nil, "sluice.dev/installer-version": nil, "traffic.sidecar.istio.io/excludeInboundPorts": nil, "proxy.istio.io/config": nil,
-	})
-	for _, container := range listOf(deployment.at("spec", "template", "spec", "containers")) {
-		if resources := f.resources(deployment, mappingOf(container), "rbacSync.resources"); at(container, "name") == "rbac-sync" && resources != nil {
-			values["resources"] = resources
-		}
+	values["podLabels"] = f.podMetadata(deployment, "rbacSync.podLabels", "labels", "sidecar.istio.io/inject")
+	values["podAnnotations"] = f.podMetadata(deployment, "rbacSync.podAnnotations", "annotations",
+		"sluice.dev/settings-checksum", "sluice.dev/installer-version", "traffic.sidecar.istio.io/excludeInboundPorts", "proxy.istio.io/config")
+	if resources := f.resources(deployment, containerOf(deployment, "rbac-sync"), "rbacSync.resources"); resources != nil {
+		values["resources"] = resources
 	}
 	return values
 }

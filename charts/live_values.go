@@ -11,7 +11,7 @@ var valueReaders = []struct {
 	// causes.
 	byPresence bool
 }{
-	{path: "fullnameOverride", read: func(f *liveObjects) any { return f.unless(f.deployment.at("metadata", "name"), f.release.Name) }},
+	{path: "fullnameOverride", read: func(f *liveObjects) any { return f.unless(f.name, f.release.Name) }},
 	{path: "commonLabels", read: func(f *liveObjects) any {
 		if f.labels == nil {
 			return nil
@@ -24,7 +24,10 @@ var valueReaders = []struct {
 	{path: "image.pullPolicy", read: func(f *liveObjects) any { return f.container.at("imagePullPolicy") }},
 	{path: "imagePullSecrets", read: func(f *liveObjects) any { return f.pod("imagePullSecrets", each("name")) }},
 	{path: "replicas", read: func(f *liveObjects) any {
-		if f.deployment == nil && f.webhook() == nil && f.one("MutatingAdmissionPolicy", f.name) != nil {
+		if f.byReviewer && f.flag("--pod-webhook") != "" {
+			return nil // the webhook's Deployment was deleted
+		}
+		if f.byReviewer || f.deployment == nil && f.webhook() == nil && f.one("MutatingAdmissionPolicy", f.name) != nil {
 			return 0.0 // an installation without the webhook
 		}
 		return f.deployment.at("spec", "replicas")
@@ -55,16 +58,16 @@ var valueReaders = []struct {
 		if f.one("Issuer", f.name) != nil {
 			return map[string]any{}
 		}
-		return f.one("Certificate", f.name).at("spec", "issuerRef")
+		return f.withDeployment("Certificate").at("spec", "issuerRef")
 	}},
-	{path: "certificates.certManager.lifetime", read: func(f *liveObjects) any { return f.one("Certificate", f.name).at("spec", "duration") }},
-	{path: "webhooks.mutatingName", read: func(f *liveObjects) any { return f.one("MutatingWebhookConfiguration", "").at("metadata", "name") }},
-	{path: "webhooks.validatingName", read: func(f *liveObjects) any { return f.one("ValidatingWebhookConfiguration", "").at("metadata", "name") }},
+	{path: "certificates.certManager.lifetime", read: func(f *liveObjects) any { return f.withDeployment("Certificate").at("spec", "duration") }},
+	{path: "webhooks.mutatingName", read: configurationName("MutatingWebhookConfiguration", "--mutating-configuration")},
+	{path: "webhooks.validatingName", read: configurationName("ValidatingWebhookConfiguration", "--pod-validating-configuration")},
 	{path: "webhooks.failurePolicy", read: func(f *liveObjects) any { return f.webhook().at("failurePolicy") }},
 	{path: "webhooks.timeoutSeconds", read: func(f *liveObjects) any { return f.webhook().at("timeoutSeconds") }},
 	{path: "webhooks.reinvocationPolicy", read: func(f *liveObjects) any { return f.webhook().at("reinvocationPolicy") }},
 	{path: "webhooks.excludedNamespaces", read: func(f *liveObjects) any {
-		expressions := listOf(f.webhook().at("namespaceSelector", "matchExpressions"))
+		expressions := f.namespaceExpressions()
 		if len(expressions) == 0 {
 			return nil
 		}
@@ -75,7 +78,7 @@ var valueReaders = []struct {
 		return names
 	}},
 	{path: "webhooks.namespaceRequirements", read: func(f *liveObjects) any {
-		expressions := listOf(f.webhook().at("namespaceSelector", "matchExpressions"))
+		expressions := f.namespaceExpressions()
 		if len(expressions) == 0 {
 			return nil
 		}
@@ -104,6 +107,7 @@ var valueReaders = []struct {
 		}
 		return f.flags("--identity-namespace")
 	}},
+	{path: "reviewer", read: (*liveObjects).reviewer},
 	{path: "rbacSync", read: (*liveObjects).rbacSync},
 	{path: "policies.configMap", read: func(f *liveObjects) any {
 		for _, volume := range listOf(f.deployment.at("spec", "template", "spec", "volumes")) {
@@ -114,10 +118,13 @@ var valueReaders = []struct {
 		return f.unless("", "")
 	}},
 	{path: "admissionPolicy.enabled", byPresence: true, read: func(f *liveObjects) any {
-		if f.one("MutatingAdmissionPolicy", f.name) == nil {
-			return nil // the cluster may not serve the kind, or the release may predate the policy
+		switch {
+		case f.one("MutatingAdmissionPolicy", f.name) != nil:
+			return true
+		case f.flag("--pod-webhook") == "":
+			return false // the reviewer is alone
 		}
-		return true
+		return nil // the cluster may not serve the kind, or the release may predate the policy
 	}},
 	{path: "guard.enabled", byPresence: true, read: func(f *liveObjects) any {
 		if f.settings == nil || at(f.parsedSettings(), "mode") != "enforce" {
@@ -134,20 +141,15 @@ var valueReaders = []struct {
 	}},
 	{path: "resources", read: func(f *liveObjects) any { return f.resources(f.deployment, f.container, "resources") }},
 	{path: "goMemoryLimit", read: func(f *liveObjects) any {
-		for _, variable := range listOf(f.container.at("env")) {
-			if at(variable, "name") == "GOMEMLIMIT" {
-				return at(variable, "value")
-			}
-		}
-		return f.unless("", "")
+		return f.unless(goMemoryLimit(f.container), "")
 	}},
 	{path: "podDisruptionBudget.enabled", byPresence: true, read: func(f *liveObjects) any {
 		if replicas, ok := f.deployment.at("spec", "replicas").(float64); !ok || replicas < 2 {
 			return nil
 		}
-		return f.one("PodDisruptionBudget", f.name) != nil
+		return f.withDeployment("PodDisruptionBudget") != nil
 	}},
-	{path: "podDisruptionBudget.maxUnavailable", read: func(f *liveObjects) any { return f.one("PodDisruptionBudget", f.name).at("spec", "maxUnavailable") }},
+	{path: "podDisruptionBudget.maxUnavailable", read: func(f *liveObjects) any { return f.withDeployment("PodDisruptionBudget").at("spec", "maxUnavailable") }},
 	{path: "topologySpreadConstraints", read: func(f *liveObjects) any {
 		return f.pod("topologySpreadConstraints", func(constraint any) any {
 			mapping, _ := constraint.(map[string]any)
@@ -213,17 +215,17 @@ var valueReaders = []struct {
 		if f.deployment == nil {
 			return nil
 		}
-		return f.one("NetworkPolicy", f.name) != nil
+		return f.withDeployment("NetworkPolicy") != nil
 	}},
 	{path: "networkPolicy.metricsFrom", read: func(f *liveObjects) any {
-		ingress := listOf(f.one("NetworkPolicy", f.name).at("spec", "ingress"))
+		ingress := listOf(f.withDeployment("NetworkPolicy").at("spec", "ingress"))
 		if len(ingress) < 2 {
 			return nil
 		}
 		return listOf(at(ingress[1], "from"))
 	}},
 	{path: "networkPolicy.apiServerPorts", read: func(f *liveObjects) any {
-		egress := listOf(f.one("NetworkPolicy", f.name).at("spec", "egress"))
+		egress := listOf(f.withDeployment("NetworkPolicy").at("spec", "egress"))
 		if len(egress) == 0 {
 			return nil
 		}

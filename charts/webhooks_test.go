@@ -18,7 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-var update = flag.Bool("update", false, "regenerate files/webhooks.yaml and files/identity.yaml")
+var update = flag.Bool("update", false, "regenerate files/webhooks.yaml, files/reviewer.yaml and files/identity.yaml")
 
 // generated is the part of the chart that is generated from the webhook's code.
 type generated struct {

@@ -17,7 +17,7 @@ image:
 # -- Names of the Secrets for pulling the webhook image.
 imagePullSecrets: []
 
-# -- Number of webhook pods. Two replicas survive a node failure or a drain. `0` installs no webhook pods or webhook configurations, only the `admissionPolicy`, and requires Kubernetes 1.36 or later.
+# -- Number of webhook pods. Two replicas survive a node failure or a drain. `0` installs no webhook pods or webhook configurations, only the `admissionPolicy`, which requires Kubernetes 1.36 or later, or the `reviewer`.
 replicas: 2
 # -- The Sluice settings file; see docs/settings.schema.json for its schema. It is stored in a ConfigMap named after the release. The webhook reloads changes within a minute or two, without a restart, and keeps the last valid settings while the ConfigMap is invalid. RBAC rules, EnvoyFilters and match conditions derived from the settings only change on upgrade.
 settings:
@@ -32,6 +32,8 @@ settings:
     rules: {}
     # -- Per-namespace actions, such as `{playground: {default: audit, rules: {}}}`. They take precedence over the cluster-wide ones.
     namespaces: {}
+    # -- Rules and rule groups that the `sluice.dev/waive` annotation cannot waive, such as `[acl]`. `settings.waivers` still applies to them.
+    forbidWaiverAnnotations: []
   # -- Waivers that suppress findings, such as `[{rule: mesh/host-port, namespace: legacy, name: kafka, container: broker, reason: …, expires: "2027-01-31"}]`. Only `rule`, `reason` and `expires` are required. Pods can carry the same list in the `sluice.dev/waive` annotation.
   waivers: []
   mesh:
@@ -109,6 +111,30 @@ identity:
   policies: true
   # -- Broker namespaces, such as `[kafka]`, in which the webhook manages the Secret that brokers share with their sidecars. They must already exist. The webhook gets permission to read that one Secret and to create Secrets there.
   namespaces: []
+
+reviewer:
+  # -- Run [the reviewer](review.md), which checks every change that concerns Kafka and audits the cluster continuously. It has its own service account, which reads no Secrets. The webhook's image, scheduling, ports and namespaces apply to it too.
+  enabled: false
+  # -- Number of reviewer pods, at most 6. Each one watches and audits the whole cluster. While none is ready, changes are admitted without a review.
+  replicas: 1
+  # -- Timeout of a review in seconds. After it, the change is admitted.
+  timeoutSeconds: 5
+  # -- Labels to add to the reviewer pods.
+  podLabels: {}
+  # -- Annotations to add to the reviewer pods.
+  podAnnotations: {}
+  # -- Resources of a reviewer pod. If a ResourceQuota requires a CPU limit, set `reviewer.resources.limits.cpu`.
+  resources:
+    requests:
+      # -- CPU request.
+      cpu: 100m
+      # -- Memory request.
+      memory: 128Mi
+    limits:
+      # -- Memory limit, sized for 2,000 clients and 10,000 other pods.
+      memory: 512Mi
+  # -- `GOMEMLIMIT` of the reviewer. Raise it together with the memory limit.
+  goMemoryLimit: 256MiB
 
 rbacSync:
   # -- Run the controller that [turns Roles and RoleBindings into Kafka ACLs](roles.md). It has its own service account. The webhook then also validates Roles that have Kafka rules.
@@ -200,7 +226,7 @@ affinity: {}
 podAnnotations: {}
 # -- Labels to add to the webhook pods.
 podLabels: {}
-# -- Run the webhook on the host network, which some managed control planes need with a custom network plugin. Each node can then run only one webhook pod, and the namespace must not enforce the `baseline` or `restricted` Pod Security level.
+# -- Run the webhook on the host network, which some managed control planes need with a custom network plugin. Each node can then run only one webhook pod, and the namespace must not enforce the `baseline` or `restricted` Pod Security level. The reviewer then adds 10 to each of `ports`, so that it can share a node.
 hostNetwork: false
 # -- With `true`, the pods set no user or group IDs, so that OpenShift's `restricted-v2` SCC can assign them. `auto` detects the API group `security.openshift.io`. Set `true` when you render without a cluster, as `helm template` and `sluice install --dry-run` do.
 openShift: auto

@@ -30,7 +30,7 @@ func reusing(t *testing.T, edit func(defaults map[string]any)) string {
 
 func TestReusedValuesRenderLikeTheDefaults(t *testing.T) {
 	released := reusing(t, func(defaults map[string]any) {
-		for _, key := range []string{"admissionPolicy", "initOrdering", "openShift", "rbacSync", "shutdownOrder"} {
+		for _, key := range []string{"admissionPolicy", "initOrdering", "openShift", "rbacSync", "reviewer", "shutdownOrder"} {
 			delete(defaults, key)
 		}
 		delete(defaults["istio"].(map[string]any), "cni")
@@ -48,6 +48,9 @@ func TestReusedValuesRenderLikeTheDefaults(t *testing.T) {
 		{released, controller},
 		{released, controller + "rbacSync.resources.limits.cpu=1,rbacSync.resources.requests.memory=null,rbacSync.shadow=true"},
 		{released, controller + "rbacSync.resources=null"},
+		{released, "reviewer.enabled=true"},
+		{released, "reviewer.enabled=true,reviewer.replicas=2,reviewer.resources.limits.cpu=1,reviewer.goMemoryLimit=null"},
+		{released, "reviewer.enabled=true,replicas=0,admissionPolicy.enabled=false"},
 		{withoutDelay, controller},
 		{withoutDelay, controller + "rbacSync.removalDelay=1m30s"},
 		{nulled, "goMemoryLimit=null,nodeSelector=null,tolerations=null,topologySpreadConstraints=null,resources.limits.memory=null"},

@@ -62,12 +62,17 @@ matchExpressions:
 {{- with index $settings.mutators (index . 1) }}{{ . }}{{ else }}{{ $settings.mode }}{{ end }}
 {{- end }}
 
-{{- /* The annotations of a webhook configuration. */ -}}
+{{- /* The annotations of the pod webhook's configurations. */ -}}
 {{- define "sluice.webhookAnnotations" -}}
+{{- include "sluice.annotationsFor" (list . (include "sluice.name" .)) }}
+{{- end }}
+
+{{- /* The annotations of a webhook configuration. Takes the root context and the name of the Service that it calls. */ -}}
+{{- define "sluice.annotationsFor" -}}
 # AKS would otherwise edit namespaceSelector, which conflicts with every later apply.
 admissions.enforcer/disabled: "true"
-{{- if eq .Values.certificates.provider "cert-manager" }}
-cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ include "sluice.name" . }}
+{{- if eq (index . 0).Values.certificates.provider "cert-manager" }}
+cert-manager.io/inject-ca-from: {{ (index . 0).Release.Namespace }}/{{ index . 1 }}
 {{- end }}
 {{- end }}
 

@@ -120,6 +120,7 @@ this version, and an upgrade keeps the live value. After an upgrade from 0.0, wh
 {{- $pods := dict }}{{ $missing := list }}
 {{- if .Values.replicas }}{{ $_ := set $pods "resources" (or .Values.resources dict) }}{{ end }}
 {{- if (.Values.rbacSync).enabled }}{{ $_ := set $pods "rbacSync.resources" (or .Values.rbacSync.resources dict) }}{{ end }}
+{{- if (.Values.reviewer).enabled }}{{ $_ := set $pods "reviewer.resources" (or .Values.reviewer.resources dict) }}{{ end }}
 {{- range $quota := (lookup "v1" "ResourceQuota" .Release.Namespace "").items }}
   {{- /* Other scopes may not cover these pods. */}}
   {{- if not (or .spec.scopeSelector (without (or .spec.scopes list) "NotTerminating" "NotBestEffort")) }}

@@ -12,6 +12,11 @@ Only Helm reads this file.
     {{- include "sluice.reused.fill" (list . (include "sluice.reused.rbacSync" $ | fromYaml)) }}
   {{- end }}
 {{- end }}
+{{- with .Values.reviewer }}
+  {{- if and $.Release.IsUpgrade (lt (len (pick . "podAnnotations" "podLabels" "replicas" "timeoutSeconds")) 4) }}
+    {{- include "sluice.reused.fill" (list . (include "sluice.reused.reviewer" $ | fromYaml)) }}
+  {{- end }}
+{{- end }}
 {{- include "sluice.reused.dropNulls" .Values }}
 {{- end }}
 
@@ -30,6 +35,14 @@ removalDelay: 10s
 replicas: 1
 sidecar: true
 resources: {requests: {cpu: 20m, memory: 64Mi}, limits: {memory: 384Mi}}
+{{- end }}
+
+{{- /* The same for the reviewer. */ -}}
+{{- define "sluice.reused.reviewer" -}}
+replicas: 1
+timeoutSeconds: 5
+resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 512Mi}}
+goMemoryLimit: 256MiB
 {{- end }}
 
 {{- /* Takes values and their defaults. Unlike merge, it keeps a null. */ -}}

@@ -10,6 +10,9 @@ reads the same ConfigMap during an upgrade, and rejects keys that it does not kn
   {{- if and $.Release.IsUpgrade (eq (print $identity.trustDomain) "cluster.local") }}{{ $identity = omit $identity "trustDomain" }}{{ end }}
   {{- $settings = set $settings "identity" $identity }}
 {{- end }}
+{{- with $settings.actions }}
+  {{- if not .forbidWaiverAnnotations }}{{ $settings = set $settings "actions" (omit . "forbidWaiverAnnotations") }}{{ end }}
+{{- end }}
 {{- with $settings.images }}
   {{- if not .wait }}{{ $settings = set $settings "images" (omit . "wait") }}{{ end }}
 {{- end }}
@@ -39,5 +42,6 @@ reads the same ConfigMap during an upgrade, and rejects keys that it does not kn
 {{- if (.Values.rbacSync).enabled }}
   {{- $settings = set $settings "roles" (include "sluice.rbacSync.settings" . | fromYaml) }}
 {{- end }}
+{{- if (.Values.reviewer).enabled }}{{ $settings = set $settings "reviewChanges" true }}{{ end }}
 {{- toYaml $settings }}
 {{- end }}

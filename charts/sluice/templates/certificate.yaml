@@ -1,5 +1,5 @@
 {{- include "sluice.values" . -}}
-{{- if and .Values.replicas (eq .Values.certificates.provider "cert-manager") }}
+{{- if and (or .Values.replicas (.Values.reviewer).enabled) (eq .Values.certificates.provider "cert-manager") }}
 {{- $name := include "sluice.name" . }}
 {{- if not .Values.certificates.certManager.issuerRef }}
 apiVersion: cert-manager.io/v1
@@ -45,8 +45,9 @@ metadata:
 spec:
   ca:
     secretName: {{ $name }}-ca
----
 {{- end }}
+{{- if .Values.replicas }}
+---
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -55,21 +56,6 @@ metadata:
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
 spec:
-  secretName: {{ $name }}-cert
-  dnsNames:
-    - {{ $name }}.{{ .Release.Namespace }}.svc
-  usages: [server auth, digital signature]
-  duration: {{ .Values.certificates.certManager.lifetime }}
-  privateKey:
-    algorithm: ECDSA
-    size: 256
-    rotationPolicy: Always
-  issuerRef:
-{{- if .Values.certificates.certManager.issuerRef }}
-    {{- toYaml .Values.certificates.certManager.issuerRef | nindent 4 }}
-{{- else }}
-    group: cert-manager.io
-    kind: Issuer
-    name: {{ $name }}
+  {{- include "sluice.server.certificate" (list . $name) }}
 {{- end }}
 {{- end }}

@@ -1,5 +1,5 @@
 {{- include "sluice.values" . -}}
-{{- if and .Values.replicas .Values.metrics.dashboards.enabled }}
+{{- if and (or .Values.replicas (.Values.reviewer).enabled) .Values.metrics.dashboards.enabled }}
 apiVersion: v1
 kind: ConfigMap
 metadata:

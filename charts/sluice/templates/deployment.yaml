@@ -13,17 +13,7 @@ spec:
   selector:
     matchLabels:
       {{- include "sluice.selector" . | nindent 6 }}
-  strategy:
-    rollingUpdate:
-{{- if .Values.hostNetwork }}
-      # Host ports allow only one pod per node, so an old pod must terminate first.
-      maxSurge: 0
-      maxUnavailable: 1
-{{- else }}
-      # Wait for a new pod to be ready before terminating an old one.
-      maxSurge: 1
-      maxUnavailable: 0
-{{- end }}
+  {{- include "sluice.server.strategy" . }}
   template:
     metadata:
       labels:
@@ -51,43 +41,14 @@ spec:
 {{- end }}
     spec:
       serviceAccountName: {{ include "sluice.serviceAccount" . }}
-      automountServiceAccountToken: true
-      enableServiceLinks: false
-{{- with .Values.imagePullSecrets }}
-      imagePullSecrets:
-{{- range . }}
-        - name: {{ . | quote }}
-{{- end }}
-{{- end }}
-{{- with .Values.priorityClassName }}
-      priorityClassName: {{ . | quote }}
-{{- end }}
-{{- if .Values.hostNetwork }}
-      hostNetwork: true
-      dnsPolicy: ClusterFirstWithHostNet
-{{- end }}
-      # Must be longer than the drain period.
-      terminationGracePeriodSeconds: 60
-      securityContext:
-        {{- include "sluice.podSecurityContext" . | nindent 8 }}
+      {{- include "sluice.server.pod" . }}
       containers:
         - name: sluice
           image: {{ include "sluice.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args:
             - serve
-            - --settings=/settings/settings.yaml
-            - --settings-configmap={{ include "sluice.name" . }}
-            - --image={{ include "sluice.image" . }}
-            - --listen=:{{ .Values.ports.webhook }}
-            - --metrics=:{{ .Values.ports.metrics }}
-            - --health=:{{ .Values.ports.health }}
-            - --drain={{ .Values.drain }}
-            - --log-format={{ .Values.log.format }}
-            - --log-level={{ .Values.log.level }}
-{{- if .Values.policies.configMap }}
-            - --policy=/policies
-{{- end }}
+            {{- include "sluice.server.args" (list . .Values.ports) }}
 {{- range .Values.identity.namespaces }}
             - --identity-namespace={{ . }}
 {{- end }}
@@ -117,82 +78,7 @@ spec:
             - name: GOMEMLIMIT
               value: {{ . | quote }}
 {{- end }}
-          ports:
-            - name: webhook
-              containerPort: {{ .Values.ports.webhook }}
-            - name: metrics
-              containerPort: {{ .Values.ports.metrics }}
-            - name: health
-              containerPort: {{ .Values.ports.health }}
-          livenessProbe:
-            httpGet:
-              path: /healthz
-              port: health
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
-          readinessProbe:
-            httpGet:
-              path: /readyz
-              port: health
-            periodSeconds: 2
-            timeoutSeconds: 2
-            failureThreshold: 3
-          resources:
-            {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
-          volumeMounts:
-            - name: settings
-              mountPath: /settings
-              readOnly: true
-{{- if .Values.policies.configMap }}
-            - name: policies
-              mountPath: /policies
-              readOnly: true
-{{- end }}
-{{- if eq .Values.certificates.provider "cert-manager" }}
-            - name: certs
-              mountPath: /certs
-              readOnly: true
-{{- end }}
-      volumes:
-        - name: settings
-          configMap:
-            name: {{ include "sluice.name" . }}
-{{- with .Values.policies.configMap }}
-        - name: policies
-          configMap:
-            name: {{ . | quote }}
-            optional: true
-{{- end }}
-{{- if eq .Values.certificates.provider "cert-manager" }}
-        - name: certs
-          secret:
-            secretName: {{ include "sluice.name" . }}-cert
-{{- end }}
-{{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-{{- end }}
-{{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-{{- end }}
-{{- with .Values.affinity }}
-      affinity:
-        {{- toYaml . | nindent 8 }}
-{{- end }}
-{{- with .Values.topologySpreadConstraints }}
-      topologySpreadConstraints:
-{{- range . }}
-        - labelSelector:
-            matchLabels:
-              {{- include "sluice.selector" $ | nindent 14 }}
-          {{- toYaml . | nindent 10 }}
-{{- end }}
-{{- end }}
+          {{- include "sluice.server.container" (list . .Values.ports .Values.resources) }}
+      {{- include "sluice.server.volumes" (list . (include "sluice.name" .)) }}
+      {{- include "sluice.server.scheduling" (list . (include "sluice.selector" .)) }}
 {{- end }}

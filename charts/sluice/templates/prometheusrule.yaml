@@ -1,5 +1,5 @@
 {{- include "sluice.values" . -}}
-{{- if and .Values.replicas .Values.metrics.rules.enabled }}
+{{- if and (or .Values.replicas (.Values.reviewer).enabled) .Values.metrics.rules.enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

@@ -1,5 +1,5 @@
 {{- include "sluice.values" . -}}
-{{- if and .Values.replicas .Values.metrics.serviceMonitor.enabled }}
+{{- if and (or .Values.replicas (.Values.reviewer).enabled) .Values.metrics.serviceMonitor.enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -17,4 +17,10 @@ spec:
   endpoints:
     - port: http-metrics
       interval: {{ .Values.metrics.serviceMonitor.interval }}
+{{- if (.Values.reviewer).enabled }}
+    - port: http-reviewer
+      interval: {{ .Values.metrics.serviceMonitor.interval }}
+      # The label namespace of a finding must not become the reviewer's own.
+      honorLabels: true
+{{- end }}
 {{- end }}
