@@ -82,3 +82,15 @@ func TestCustomIssuerReplacesTheChartCA(t *testing.T) {
 		t.Errorf("%d issuers, %+v", len(issuers), certificates)
 	}
 }
+
+func TestReviewerAloneHasItsOwnCertificate(t *testing.T) {
+	issuers, certificates := decode(t, map[string]any{
+		"certificates": map[string]any{"provider": "cert-manager"},
+		"reviewer":     map[string]any{"enabled": true}, "replicas": 0, "admissionPolicy": map[string]any{"enabled": false},
+	})
+	leaf := certificates["sluice-reviewer"].Spec
+	if len(issuers) != 2 || len(certificates) != 2 || leaf.IssuerRef.Name != issuers[1].Name || leaf.SecretName != "sluice-reviewer-cert" ||
+		strings.Join(leaf.DNSNames, " ") != "sluice-reviewer.sluice-system.svc" {
+		t.Errorf("%d issuers, %+v", len(issuers), certificates)
+	}
+}

@@ -41,6 +41,8 @@ resources: {requests: {cpu: 20m, memory: 64Mi}, limits: {memory: 384Mi}}
 {{- define "sluice.reused.reviewer" -}}
 replicas: 1
 timeoutSeconds: 5
+podLabels: {}
+podAnnotations: {}
 resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 512Mi}}
 goMemoryLimit: 256MiB
 {{- end }}
