@@ -18,9 +18,10 @@ import (
 )
 
 // others lists the metrics that dashboards and alerts take from other sources: the API server, the
-// Prometheus Go client, and the broker plugin.
+// Prometheus Go client, the broker plugin, and the reviewer's audit.
 var others = []string{
 	"apiserver_admission_webhook_fail_open_count", "process_resident_memory_bytes", "process_cpu_seconds_total", "sluice_identity_connections_total",
+	"sluice_open_findings", "sluice_audit_last_complete_timestamp_seconds",
 }
 
 // metrics returns the names of all webhook metrics.
@@ -49,7 +50,7 @@ func metrics(t *testing.T) []string {
 func TestAlertsAndDashboardsUseMetricsThatExist(t *testing.T) {
 	known := metrics(t)
 	names := regexp.MustCompile(`\b(sluice|apiserver|process|go|certwatcher|controller_runtime)_[a-z_]+\b`)
-	for _, file := range []string{"files/alerts.yaml", "files/alerts-rbac-sync.yaml", "files/dashboards/sluice.json"} {
+	for _, file := range []string{"files/alerts.yaml", "files/alerts-rbac-sync.yaml", "files/alerts-reviewer.yaml", "files/dashboards/sluice.json"} {
 		text, err := fs.ReadFile(Sluice(), file)
 		if err != nil {
 			t.Fatal(err)
@@ -80,16 +81,18 @@ func TestAlertAnnotations(t *testing.T) {
 	if err := read(Sluice(), "files/alerts.yaml", &file); err != nil {
 		t.Fatal(err)
 	}
-	var more []struct {
-		Rules []struct {
-			Alert       string
-			Annotations map[string]string
+	for _, name := range []string{"files/alerts-rbac-sync.yaml", "files/alerts-reviewer.yaml"} {
+		var more []struct {
+			Rules []struct {
+				Alert       string
+				Annotations map[string]string
+			}
 		}
+		if err := read(Sluice(), name, &more); err != nil {
+			t.Fatal(err)
+		}
+		file.Groups[0].Rules = append(file.Groups[0].Rules, more[0].Rules...)
 	}
-	if err := read(Sluice(), "files/alerts-rbac-sync.yaml", &more); err != nil {
-		t.Fatal(err)
-	}
-	file.Groups[0].Rules = append(file.Groups[0].Rules, more[0].Rules...)
 	runbooks := runbookTitles(t)
 	for _, rule := range file.Groups[0].Rules {
 		if !strings.HasSuffix(rule.Annotations["runbook_url"], "docs/runbooks.md#"+strings.ToLower(rule.Alert)) || !slices.Contains(runbooks, rule.Alert) {

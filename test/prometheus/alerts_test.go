@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	client "github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/prometheus/model/labels"
+	"github.com/prometheus/prometheus/promql/parser"
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/charts"
@@ -35,13 +37,14 @@ func promtool(t *testing.T, stdin string, arguments ...string) {
 }
 
 // ruleFile writes the rules of the chart's PrometheusRule to a file.
-func ruleFile(t *testing.T) (file string, rules []rule) {
+func ruleFile(t *testing.T, values ...map[string]any) (file string, rules []rule) {
 	t.Helper()
 	text, err := charts.Render(charts.Release{Name: "sluice", Namespace: "sluice-system", Service: "sluice"},
-		map[string]any{
+		append([]map[string]any{{
+			"reviewer": map[string]any{"enabled": true},
 			"metrics":  map[string]any{"rules": map[string]any{"enabled": true}},
 			"rbacSync": map[string]any{"enabled": true, "clusters": []any{map[string]any{"namespace": "kafka", "bootstrap": "kafka:9092"}}},
-		})
+		}}, values...)...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,17 +99,59 @@ func TestAlertsFireWhenTheyShouldAndOnlyThen(t *testing.T) {
 		selects(t, all, rule.Expr)
 	}
 
-	text, err := os.ReadFile("testdata/alerts.yaml")
-	if err != nil {
-		t.Fatal(err)
+	var fires, silent []string
+	for _, name := range []string{"testdata/alerts.yaml", "testdata/reviewer.yaml"} {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		promtool(t, "", "test", "rules", beside(t, rules, text))
+		firing, notFiring := covered(t, text, all)
+		fires, silent = append(fires, firing...), append(silent, notFiring...)
 	}
-	promtool(t, "", "test", "rules", beside(t, rules, text))
-
-	fires, silent := covered(t, text, all)
 	for _, rule := range rules {
 		if !slices.Contains(fires, rule.Alert) || !slices.Contains(silent, rule.Alert) {
-			t.Errorf("testdata/alerts.yaml has to show when %s fires, and when not", rule.Alert)
+			t.Errorf("testdata has to show when %s fires, and when not", rule.Alert)
 		}
+	}
+}
+
+func TestReviewerAloneExpectsNoWebhook(t *testing.T) {
+	_, all := ruleFile(t)
+	file, alone := ruleFile(t, map[string]any{"replicas": 0, "admissionPolicy": map[string]any{"enabled": false}})
+	promtool(t, "", "check", "rules", "--lint=all", "--lint-fatal", file)
+	if want := slices.DeleteFunc(all, func(r rule) bool { return r.Alert == "SluiceAbsent" }); !reflect.DeepEqual(alone, want) {
+		t.Errorf("got %v", alone)
+	}
+}
+
+// A federated Prometheus would otherwise add up or match the series of different clusters.
+func TestEveryQueryKeepsTheClusterLabel(t *testing.T) {
+	_, rules := ruleFile(t)
+	queries := targets(t)
+	for _, rule := range rules {
+		queries = append(queries, target{Expr: rule.Expr})
+	}
+	for _, query := range queries {
+		parsed, err := promQL.ParseExpr(variables.Replace(query.Expr))
+		if err != nil {
+			t.Fatal(err)
+		}
+		parser.Inspect(parsed, func(node parser.Node, _ []parser.Node) error {
+			kept := true
+			switch node := node.(type) {
+			case *parser.AggregateExpr:
+				kept = slices.Contains(node.Grouping, "cluster") != node.Without
+			case *parser.BinaryExpr:
+				kept = node.VectorMatching == nil || slices.Contains(node.VectorMatching.MatchingLabels, "cluster") == node.VectorMatching.On
+			case *parser.VectorSelector:
+				kept = query.panel == "" || slices.ContainsFunc(node.LabelMatchers, func(m *labels.Matcher) bool { return m.Name == "cluster" })
+			}
+			if !kept {
+				t.Errorf("%s ignores the cluster", node)
+			}
+			return nil
+		})
 	}
 }
 
@@ -181,10 +226,10 @@ func exists(t *testing.T, metric string, all []labels.Labels) {
 	t.Helper()
 	wanted := parse(t, metric)
 	if !slices.ContainsFunc(all, func(each labels.Labels) bool {
-		fits := each.Len() >= wanted.Len()
+		fits := each.Len() >= labels.NewBuilder(wanted).Del("cluster").Labels().Len()
 		wanted.Range(func(label labels.Label) {
 			known := each.Get(label.Name)
-			fits = fits && (known == label.Value || known == "any" || label.Name == "instance")
+			fits = fits && (known == label.Value || known == "any" || label.Name == "instance" || label.Name == "cluster")
 		})
 		return fits
 	}) {

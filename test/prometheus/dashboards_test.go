@@ -19,7 +19,7 @@ import (
 
 var promQL = parser.NewParser(parser.Options{})
 
-var variables = strings.NewReplacer("$__rate_interval", "5m", "$kafka", ".*", "$clients", ".*")
+var variables = strings.NewReplacer("$__rate_interval", "5m", "$kafka", ".*", "$clients", ".*", "$cluster", ".*")
 
 // A panel that queries a missing metric or label is silently empty.
 func TestEachPanelShowsSomething(t *testing.T) {
@@ -47,7 +47,9 @@ func TestEachPanelShowsSomething(t *testing.T) {
 				t.Fatalf("%d series, %v", len(vector), err)
 			}
 			for _, label := range used.FindAllStringSubmatch(target.LegendFormat, -1) {
-				named(t, vector, label[1])
+				if label[1] != "cluster" { // only a federated Prometheus has it
+					named(t, vector, label[1])
+				}
 			}
 		})
 	}

@@ -31,6 +31,16 @@ var failedOpen = []string{
 	`apiserver_admission_webhook_fail_open_count{name="sidecar-injector.istio.io",type="admit"}`,
 }
 
+// ofReviewer are the series that only an installation with the reviewer has.
+var ofReviewer = []string{
+	`apiserver_admission_webhook_fail_open_count{name="changes.sluice.dev",type="validating"}`,
+	`sluice_admission_requests_total{path="/review",outcome="undecided",dry_run="false"}`,
+	`sluice_admission_requests_total{path="/review",outcome="shed",dry_run="false"}`,
+	`sluice_open_findings{rule="any",severity="error",namespace="any"}`,
+	`sluice_open_findings{rule="any",severity="warning",namespace="any"}`,
+	`sluice_audit_last_complete_timestamp_seconds`,
+}
+
 // ofKubelet are the series of the kubelet's /metrics/cadvisor and /metrics for a broker's pod.
 var ofKubelet = []string{
 	`container_cpu_usage_seconds_total{namespace="kafka",pod="kafka-0",container="kafka"}`,
@@ -63,7 +73,7 @@ func counted(t *testing.T) []client.Collector {
 func series(t *testing.T) []labels.Labels {
 	t.Helper()
 	var all []labels.Labels
-	for _, metric := range slices.Concat(failedOpen, ofKubelet) {
+	for _, metric := range slices.Concat(failedOpen, ofReviewer, ofKubelet) {
 		all = append(all, parse(t, metric))
 	}
 	files, err := filepath.Glob(ofBrokers)

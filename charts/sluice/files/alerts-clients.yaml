@@ -1,7 +1,7 @@
 - name: kafka-clients
   rules:
     - alert: KafkaClientRefused
-      expr: sum by (client_namespace, client_account, resource, resource_name) (increase(sluice_client_requests_total{answer="denied"}[15m])) > 0
+      expr: sum by (cluster, client_namespace, client_account, resource, resource_name) (increase(sluice_client_requests_total{answer="denied"}[15m])) > 0
       for: 15m
       labels:
         severity: warning
@@ -10,7 +10,7 @@
         description: The client keeps retrying, so it probably needs this access. Either an ACL is missing, or the client is configured with the wrong name.
         runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkaclientrefused
     - alert: KafkaClientThrottled
-      expr: max by (client_namespace, client_account) ({__name__=~"kafka_server_(produce|fetch|request)_throttle_time"}) > 0
+      expr: max by (cluster, client_namespace, client_account) ({__name__=~"kafka_server_(produce|fetch|request)_throttle_time"}) > 0
       for: 15m
       labels:
         severity: warning
@@ -19,7 +19,7 @@
         description: Responses to this client are delayed, and its consumers may lag. Other clients are not affected.
         runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkaclientthrottled
     - alert: KafkaClientOutdated
-      expr: sum by (client_namespace, client_account) (increase(sluice_client_requests_total{deprecated="true"}[1h])) > 0
+      expr: sum by (cluster, client_namespace, client_account) (increase(sluice_client_requests_total{deprecated="true"}[1h])) > 0
       labels:
         severity: warning
       annotations:
@@ -27,7 +27,7 @@
         description: It uses request versions that Kafka 4 has removed. Upgrade the client before the brokers.
         runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkaclientoutdated
     - alert: KafkaLimitsBroken
-      expr: max(sluice_limits_mistakes) > 0
+      expr: max by (cluster) (sluice_limits_mistakes) > 0
       for: 5m
       labels:
         severity: warning
@@ -36,7 +36,7 @@
         description: Later changes have no effect. The broker log lists the invalid lines.
         runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkalimitsbroken
     - alert: KafkaPluginFeatureOff
-      expr: max by (namespace, feature) (sluice_plugin_feature_off) > 0
+      expr: max by (cluster, namespace, feature) (sluice_plugin_feature_off) > 0
       for: 5m
       labels:
         severity: warning
@@ -46,7 +46,7 @@
         runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkapluginfeatureoff
     - alert: KafkaIdentitySecretRejected
       # A pod that starts during a rotation is rejected for up to two minutes, which stays in the window for seven.
-      expr: sum by (namespace, pod) (increase(sluice_identity_connections_total{outcome="refused",reason="wrong-secret"}[5m])) > 0
+      expr: sum by (cluster, namespace, pod) (increase(sluice_identity_connections_total{outcome="refused",reason="wrong-secret"}[5m])) > 0
       for: 8m
       labels:
         severity: critical

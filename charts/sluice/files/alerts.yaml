@@ -1,8 +1,14 @@
+# The reviewer exports the same metrics as the pod webhook. Alerts that are only about the webhook leave
+# out the targets that also export the time of the last audit.
 groups:
   - name: sluice
     rules:
       - alert: SluiceAbsent
-        expr: absent(sluice_panics_total)
+        # absent has no labels, so one cluster of several is known from its series of the last day.
+        expr: >-
+          (group by (cluster) (last_over_time(sluice_panics_total[1d]) unless on (cluster, job, instance, pod) last_over_time(sluice_audit_last_complete_timestamp_seconds[1d]))
+          unless group by (cluster) (sluice_panics_total unless on (cluster, job, instance, pod) sluice_audit_last_complete_timestamp_seconds))
+          or absent(last_over_time(sluice_panics_total[1d]) unless on (cluster, job, instance, pod) last_over_time(sluice_audit_last_complete_timestamp_seconds[1d]))
         for: 10m
         labels:
           severity: critical
@@ -11,7 +17,7 @@ groups:
           description: While the webhook is unavailable, new Kafka and ZooKeeper pods are not patched, and new broker pods that need it for mesh identity are denied. Running pods are not affected.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluiceabsent
       - alert: SluiceCertificateExpiresSoon
-        expr: min by (certificate) (sluice_certificate_expiry_seconds) < 86400
+        expr: min by (cluster, certificate) (sluice_certificate_expiry_seconds unless on (cluster, job, instance, pod) sluice_audit_last_complete_timestamp_seconds) < 86400
         for: 15m
         labels:
           severity: critical
@@ -20,7 +26,7 @@ groups:
           description: After it expires, the API server cannot call the webhook, and Kafka pods are admitted unpatched.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicecertificateexpiressoon
       - alert: SluiceCertificatesFailing
-        expr: sum by (step) (increase(sluice_certificate_failures_total[15m])) > 0
+        expr: sum by (cluster, step) (increase(sluice_certificate_failures_total[15m])) > 0
         for: 30m
         labels:
           severity: warning
@@ -29,7 +35,7 @@ groups:
           description: The current certificate stays valid until it expires; see sluice_certificate_expiry_seconds.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicecertificatesfailing
       - alert: SluiceNotTrusted
-        expr: min by (kind) (sluice_certificate_published) == 0
+        expr: min by (cluster, kind) (sluice_certificate_published unless on (cluster, job, instance, pod) sluice_audit_last_complete_timestamp_seconds) == 0
         for: 10m
         labels:
           severity: critical
@@ -38,7 +44,7 @@ groups:
           description: The API server may not trust the webhook, in which case Kafka pods are admitted unpatched.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicenottrusted
       - alert: SluiceClockOff
-        expr: max(abs(sluice_clock_offset_seconds)) > 300
+        expr: max by (cluster) (abs(sluice_clock_offset_seconds)) > 300
         for: 30m
         labels:
           severity: warning
@@ -47,7 +53,7 @@ groups:
           description: Sluice uses the API server's time, but other programs on that node may be affected.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluiceclockoff
       - alert: SluiceReviewsFail
-        expr: sum(increase(sluice_admission_requests_total{outcome="failed"}[15m])) + sum(increase(sluice_panics_total[15m])) > 0
+        expr: sum by (cluster) (increase(sluice_admission_requests_total{outcome="failed"}[15m])) + sum by (cluster) (increase(sluice_panics_total[15m])) > 0
         labels:
           severity: warning
         annotations:
@@ -55,7 +61,7 @@ groups:
           description: This is a bug in Sluice. The webhook log lists the failed reviews by UID.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicereviewsfail
       - alert: SluiceRejects
-        expr: sum(increase(sluice_admission_requests_total{outcome="rejected"}[15m])) > 0
+        expr: sum by (cluster) (increase(sluice_admission_requests_total{outcome="rejected"}[15m])) > 0
         for: 15m
         labels:
           severity: warning
@@ -64,7 +70,7 @@ groups:
           description: Either a client other than the API server is calling it, or the reviews are too large.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicerejects
       - alert: SluiceOverloaded
-        expr: sum(increase(sluice_admission_requests_total{outcome="shed"}[15m])) > 0
+        expr: sum by (cluster) (increase(sluice_admission_requests_total{path!="/review",outcome="shed"}[15m])) > 0
         labels:
           severity: warning
         annotations:
@@ -72,7 +78,7 @@ groups:
           description: It shed the excess requests, and the API server admitted those pods unpatched. Run sluice audit to find them.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluiceoverloaded
       - alert: SluiceSlow
-        expr: histogram_quantile(0.99, sum by (le) (rate(sluice_stage_seconds_bucket{stage="review"}[10m]))) > 0.1
+        expr: histogram_quantile(0.99, sum by (cluster, le) (rate(sluice_stage_seconds_bucket{stage="review"}[10m]) unless on (cluster, job, instance, pod) last_over_time(sluice_audit_last_complete_timestamp_seconds[10m]))) > 0.1
         for: 15m
         labels:
           severity: warning
@@ -81,7 +87,7 @@ groups:
           description: A review normally takes well under a millisecond. Pod creation waits for it, up to the webhook timeout.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluiceslow
       - alert: SluiceFailedOpen
-        expr: sum by (name) (increase(apiserver_admission_webhook_fail_open_count{name=~".+[.]sluice[.]dev",name!="settings.sluice.dev"}[15m])) > 0
+        expr: sum by (cluster, name) (increase(apiserver_admission_webhook_fail_open_count{name=~".+[.]sluice[.]dev",name!="settings.sluice.dev",name!="changes.sluice.dev"}[15m])) > 0
         labels:
           severity: warning
         annotations:
@@ -89,7 +95,7 @@ groups:
           description: Pods created during the outage are unpatched; run sluice audit to find them. While the webhook is unavailable, new broker pods that need it for mesh identity are denied.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicefailedopen
       - alert: SluiceModeInvalid
-        expr: sum(increase(sluice_skips_total{reason="sluice/invalid-mode"}[1h])) > 0
+        expr: sum by (cluster) (increase(sluice_skips_total{reason="sluice/invalid-mode"}[1h]) unless on (cluster, job, instance, pod) last_over_time(sluice_audit_last_complete_timestamp_seconds[1h])) > 0
         labels:
           severity: warning
         annotations:
@@ -97,7 +103,7 @@ groups:
           description: The API server's audit log and the Events on the pods' owners show which pods are affected.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicemodeinvalid
       - alert: SluiceSettingsBroken
-        expr: max(sluice_settings_broken) > 0
+        expr: max by (cluster) (sluice_settings_broken) > 0
         for: 2m
         labels:
           severity: warning
@@ -106,7 +112,7 @@ groups:
           description: Later changes have no effect. The Events on the ConfigMap and sluice audit show the errors.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicesettingsbroken
       - alert: SluiceCustomRulesBroken
-        expr: max(sluice_policies_broken) > 0
+        expr: max by (cluster) (sluice_policies_broken) > 0
         for: 2m
         labels:
           severity: warning
