@@ -60,7 +60,7 @@ func (u *upgrade) checkImage(given map[string]any) (values map[string]any, warni
 // podImageWarnings reports problems with the images that the webhook adds to pods. A stale pin is
 // not an error, because pods keep the image that they already run.
 func (u *upgrade) podImageWarnings(next charts.Installed) (warnings []error) {
-	if next.Image == "" {
+	if !hasWebhook(next) {
 		return nil
 	}
 	upgraded := u.newBuild() || u.installed.Image != "" && u.installed.Image != next.Image

@@ -47,7 +47,8 @@ values. Run the command again to upgrade. Your values are stored in the cluster:
 for conflicts before its first write, and prints what changes.
 
 With --wait, the command returns once the new webhook pods answer admission
-requests. If they do not in time, it exits with 1 and leaves them installed.
+requests, and the reviewer is ready if it is enabled. If that takes too long, it
+exits with 1 and leaves them installed.
 
 --dry-run prints the objects without contacting a cluster, so it ignores stored
 values. --dry-run=server uses them, and prints what an upgrade would change.`,
@@ -133,7 +134,8 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 // select one.
 func warnUnreleasedImage(a *app.App, release charts.Release, given map[string]any) {
 	image, _ := given["image"].(map[string]any)
-	if release.Program == "" && fmt.Sprint(given["replicas"]) != "0" && image["repository"] == nil && image["tag"] == nil && image["digest"] == nil {
+	runs := fmt.Sprint(given["replicas"]) != "0" || valueAt(given, "reviewer.enabled") == true
+	if release.Program == "" && runs && image["repository"] == nil && image["tag"] == nil && image["digest"] == nil {
 		a.Warn(fmt.Errorf("this is a development build, so its image may not exist; build it with make image PUSH=REGISTRY/sluice:%s and "+
 			"add --set image.repository=REGISTRY/sluice", release.Build))
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/internal/cli/app"
@@ -70,16 +71,49 @@ func (w *waitFlag) limit(timeout time.Duration) time.Duration {
 	return w.duration
 }
 
-// await waits until the webhook of the installation that was just applied answers.
+// hasWebhook reports whether a rendered installation has webhook pods.
+func hasWebhook(next charts.Installed) bool {
+	return next.Image != "" && valueAt(next.Values, "replicas") != 0.0
+}
+
+// changesPods reports whether an installation with these values has the webhook or the admission policy.
+func changesPods(next charts.Installed, given map[string]any) bool {
+	return hasWebhook(next) || valueAt(given, "admissionPolicy.enabled") != false
+}
+
+// await waits for the installation that was just applied.
 func (u *upgrade) await(ctx context.Context, next charts.Installed, given map[string]any, wait time.Duration) error {
+	end := time.Now().Add(wait)
+	configuration := cmp.Or(stringAt(given, "webhooks.mutatingName"), webhook.MutatingName)
+	if changesPods(next, given) {
+		if err := u.awaitAdmission(ctx, next, given, configuration, wait); err != nil {
+			return err
+		}
+	}
+	if valueAt(next.Values, "reviewer.enabled") != true {
+		return nil
+	}
+	if _, err := fmt.Fprintf(u.app.Stdout, "waiting up to %s for the reviewer\n", max(time.Until(end), 0).Round(time.Second)); err != nil {
+		return err
+	}
+	if err := u.installer.AwaitReviewer(ctx, types.NamespacedName{Namespace: u.release.Namespace, Name: next.Name}, configuration, time.Until(end)); err != nil {
+		return app.Exit(app.ExitFindings, fmt.Errorf("the objects were applied, but the reviewer is not ready: %w\ncheck again with sluice verify --wait 2m", err))
+	}
+	_, err := fmt.Fprintf(u.app.Stdout, "%s %s.\n", u.app.OutputStyle().Good("ok:"), reviewerReady)
+	return err
+}
+
+const reviewerReady = "the reviewer is ready"
+
+// awaitAdmission waits until the webhook or the admission policy answers for a pod.
+func (u *upgrade) awaitAdmission(ctx context.Context, next charts.Installed, given map[string]any, configuration string, wait time.Duration) error {
 	subject := "the webhook"
-	if next.Image == "" {
+	if !hasWebhook(next) {
 		subject = "the admission policy"
 	}
 	if _, err := fmt.Fprintf(u.app.Stdout, "waiting up to %s for %s\n", max(wait, 0).Round(time.Second), subject); err != nil {
 		return err
 	}
-	configuration := cmp.Or(stringAt(given, "webhooks.mutatingName"), webhook.MutatingName)
 	namespace, err := u.installer.Await(ctx, u.cluster, configuration, cmp.Or(stringAt(given, "test.namespace"), "default"), wait)
 	if errors.Is(err, install.ErrNoNamespace) {
 		u.app.Warn(err)

@@ -13,7 +13,7 @@ import (
 
 // mutatorSummary lists the mutators of an installation, one line per state.
 func mutatorSummary(installed charts.Installed) string {
-	if installed.Image == "" {
+	if !hasWebhook(installed) {
 		return "mutators: no webhook runs; only the MutatingAdmissionPolicy changes pods\n"
 	}
 	const optIn settings.Mode = "opt-in"

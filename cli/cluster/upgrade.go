@@ -145,7 +145,11 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) (next charts.In
 	for _, warning := range append(warnings, u.podImageWarnings(next)...) {
 		u.app.Warn(warning)
 	}
-	_, err = fmt.Fprint(u.app.Stdout, mutatorSummary(next))
+	summary := "mutators: none run; only the reviewer is installed\n"
+	if changesPods(next, given) {
+		summary = mutatorSummary(next)
+	}
+	_, err = fmt.Fprint(u.app.Stdout, summary)
 	return next, err
 }
 

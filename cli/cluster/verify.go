@@ -30,16 +30,16 @@ func verifyCommand(a *app.App) *cobra.Command {
 		Long: `Create a ZooKeeper pod as a server-side dry run and report what the webhook did
 with it. Nothing is stored. With --wait, also wait until an upgrade has replaced
 all webhook pods. If Sluice is installed without webhook pods, its admission
-policy must patch the pod instead.
+policy must patch the pod instead. With only the reviewer, no pod is created.
 
-Then report the state of the webhook's pods and of the Roles controller, shadow
-mode, and how Kafka's ACLs differ from the Roles. With --wait, also wait for the
-controller. Whatever you may not read is reported as unknown.
+Then report the state of the webhook, the reviewer and the Roles controller,
+shadow mode, and how Kafka's ACLs differ from the Roles. With --wait, also wait
+for them. Whatever you may not read is reported as unknown.
 
 The exit code is 1 if the webhook did not receive the pod, has no ready pod, or
 is ignoring its configured settings because they are invalid. It is also 1 if
 the controller has no ready pod, cannot reach Kafka or is stale, except while it
-starts or waits for Kafka to be deployed.`,
+starts or waits for Kafka to be deployed, and if the reviewer has no ready pod.`,
 		Example: `  # Verify admission in the namespace where Kafka will run
   sluice verify --namespace kafka
 
@@ -53,23 +53,10 @@ starts or waits for Kafka to be deployed.`,
 				return app.Exit(app.ExitFindings, err)
 			}
 			begin := time.Now()
-			verified, err := install.Verify(ctx, cluster, namespace, wait)
-			if err != nil {
-				return app.Exit(app.ExitFindings, errors.Join(err, verifyComponents(ctx, a, config, configuration, 0)))
-			}
-			old, replaced := oldWebhookPods(ctx, config, configuration, wait-time.Since(begin))
-			if replaced { // the first response may have come from an old pod
-				if verified, err = install.Verify(ctx, cluster, namespace, wait-time.Since(begin)); err != nil {
-					return app.Exit(app.ExitFindings, err)
+			if !reviewerOnly(ctx, config, configuration) {
+				if err := verifyAdmission(ctx, a, cluster, config, namespace, configuration, wait); err != nil {
+					return err
 				}
-			}
-			if err := showVerified(a, namespace, &verified); err != nil {
-				return err
-			}
-			if old != "" && wait > 0 {
-				return app.Exit(app.ExitFindings, errors.Join(errors.New(old), verifyComponents(ctx, a, config, configuration, 0)))
-			} else if old != "" {
-				a.Warn(errors.New(old))
 			}
 			if err := errors.Join(verifyComponents(ctx, a, config, configuration, wait-time.Since(begin)), verifySettings(ctx, a, config, configuration)); err != nil {
 				return app.Exit(app.ExitFindings, err)
@@ -83,6 +70,41 @@ starts or waits for Kafka to be deployed.`,
 	flags.StringVar(&configuration, "mutating-configuration", webhook.MutatingName, "`NAME` of Sluice's MutatingWebhookConfiguration, used to locate its settings")
 	Flags(command, &cluster)
 	return command
+}
+
+// reviewerOnly reports whether the installation has nothing that a test pod could show. A user who can
+// create pods may not be allowed to find out.
+func reviewerOnly(ctx context.Context, config *rest.Config, configuration string) bool {
+	reader, err := kube.NewClient(config)
+	if err != nil {
+		return false
+	}
+	installation, _ := health.Locate(ctx, reader, configuration)
+	return installation != nil && installation.ReviewerOnly
+}
+
+// verifyAdmission creates the test pod, and prints what Sluice did with it.
+func verifyAdmission(ctx context.Context, a *app.App, cluster webhook.Cluster, config *rest.Config, namespace, configuration string, wait time.Duration) error {
+	begin := time.Now()
+	verified, err := install.Verify(ctx, cluster, namespace, wait)
+	if err != nil {
+		return app.Exit(app.ExitFindings, errors.Join(err, verifyComponents(ctx, a, config, configuration, 0)))
+	}
+	old, replaced := oldWebhookPods(ctx, config, configuration, wait-time.Since(begin))
+	if replaced { // the first response may have come from an old pod
+		if verified, err = install.Verify(ctx, cluster, namespace, wait-time.Since(begin)); err != nil {
+			return app.Exit(app.ExitFindings, err)
+		}
+	}
+	if err := showVerified(a, namespace, &verified); err != nil {
+		return err
+	}
+	if old != "" && wait > 0 {
+		return app.Exit(app.ExitFindings, errors.Join(errors.New(old), verifyComponents(ctx, a, config, configuration, 0)))
+	} else if old != "" {
+		a.Warn(errors.New(old))
+	}
+	return nil
 }
 
 func showVerified(a *app.App, namespace string, verified *install.Verified) error {
@@ -112,7 +134,7 @@ func oldWebhookPods(ctx context.Context, config *rest.Config, configuration stri
 	return old, replaced && err == nil && old == ""
 }
 
-// verifyComponents prints the state of the webhook and the controller, and returns their failures.
+// verifyComponents prints the state of the webhook, the reviewer and the controller, and returns their failures.
 // It retries for up to wait while one fails or is starting.
 func verifyComponents(ctx context.Context, a *app.App, config *rest.Config, configuration string, wait time.Duration) error {
 	reader, err := kube.NewClient(config)
@@ -132,6 +154,9 @@ func verifyComponents(ctx context.Context, a *app.App, config *rest.Config, conf
 		return ctx.Err()
 	}
 	var out strings.Builder
+	if state.ReviewerReady {
+		state.Working = append(state.Working, reviewerReady)
+	}
 	for _, clause := range state.Working {
 		fmt.Fprintf(&out, "%s %s.\n", a.OutputStyle().Good("ok:"), clause)
 	}

@@ -38,7 +38,7 @@ func all(directory string) (pages, error) {
 	if err := p.addValues(); err != nil {
 		return nil, err
 	}
-	for section, roles := range map[string][]string{"rbac": {"sluice", "sluice-mesh", "sluice-identity"}, "rbac-sync": {"sluice-rbac-sync"}} {
+	for section, roles := range map[string][]string{"rbac": {"sluice", "sluice-mesh", "sluice-identity"}, "rbac-sync": {"sluice-rbac-sync"}, "rbac-reviewer": {"sluice-reviewer"}} {
 		table, err := rbacTable(roles...)
 		if err == nil {
 			err = p.addSection(directory, "threat-model.md", section, table)

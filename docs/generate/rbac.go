@@ -19,6 +19,7 @@ func rbacTable(names ...string) ([]byte, error) {
 	rendered, err := charts.Render(charts.Release{Name: "sluice", Namespace: "sluice-system"},
 		map[string]any{
 			"identity": map[string]any{"namespaces": []any{"kafka"}}, "rbacSync": map[string]any{"enabled": true},
+			"reviewer": map[string]any{"enabled": true},
 			"settings": map[string]any{"identity": map[string]any{"ports": []any{9092}}},
 		})
 	if err != nil {

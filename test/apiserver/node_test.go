@@ -108,6 +108,10 @@ func runNode(t *testing.T, namespace string) *node {
 // run runs a pod's only container until it exits or the pod is deleted.
 func (n *node) run(ctx context.Context, t *testing.T, pod *corev1.Pod) error {
 	container := pod.Spec.Containers[0]
+	if container.Name == "reviewer" {
+		// Installers only need it to be ready. Without endpoints, its webhook fails open at once.
+		return client.IgnoreNotFound(setReady(ctx, client.ObjectKeyFromObject(pod), corev1.ConditionTrue))
+	}
 	s := newServed(t, "system:serviceaccount:"+n.namespace+":"+pod.Spec.ServiceAccountName)
 	program, err := os.Executable()
 	if err != nil {

@@ -198,10 +198,10 @@ reasons:
       docs/runbooks.md.
   - code: audit/server-fails
     outcome: problem
-    title: A webhook pod is not running
+    title: A webhook or reviewer pod is not running
     why: >-
       Its Deployment has no ready pod, its image cannot be pulled, or the container keeps exiting. If no webhook pod is
-      ready, pods are admitted unpatched.
+      ready, pods are admitted unpatched. If no reviewer pod is ready, changes are admitted without a review.
     do: >-
       The message names the Deployment, the image or the pod. Change the image with sluice install --set
       image.repository and image.tag. For a crash, check kubectl logs --previous.

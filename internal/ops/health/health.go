@@ -1,5 +1,5 @@
-// Package health finds an installation of Sluice, and decides whether its webhook and its Roles
-// controller work. audit, verify and restart all ask here.
+// Package health finds an installation of Sluice, and decides whether its webhook, its reviewer and its
+// Roles controller work. audit, verify and restart all ask here.
 package health
 
 import (
@@ -38,6 +38,8 @@ type Report struct {
 	Problems []Problem
 	// Working has a clause for each Kafka cluster whose ACLs match the Roles.
 	Working []string
+	// ReviewerReady is true if the reviewer has a ready pod.
+	ReviewerReady bool
 	// Starting is true if a component is about to give a different answer.
 	Starting bool
 }
@@ -82,16 +84,18 @@ func Check(ctx context.Context, reader client.Reader, configuration string, now 
 	if c.settings, err = Settings(ctx, reader, key); err != nil {
 		c.unread(verdict.AuditSettingsUnread, "the webhook's mode", "get ConfigMaps in namespace "+key.Namespace, err)
 	}
-	if !installation.PolicyOnly {
-		c.checkWebhook(ctx, key)
+	if installation.HasWebhook() {
+		c.checkServer(read(ctx, reader, Webhook(key)))
 	}
-	c.checkMode()
+	if !installation.ReviewerOnly {
+		c.checkMode()
+	}
+	c.checkReviewer(ctx, installation)
 	c.checkController(ctx, key)
 	return &c.Report
 }
 
-func (c *checker) checkWebhook(ctx context.Context, key client.ObjectKey) {
-	w := read(ctx, c.reader, webhookAt(key))
+func (c *checker) checkServer(w *running) {
 	if why := w.unavailable(); why != "" {
 		c.add(verdict.AuditServerFails, verdict.Error, "%s", why)
 	}

@@ -31,10 +31,13 @@ func ago(d time.Duration) time.Time { return now.Add(-d) }
 // world is a cluster with a healthy installation for two Kafka clusters.
 type world struct {
 	webhook, controller *appsv1.Deployment
-	pods                []corev1.Pod
-	leader              coordinationv1.LeaseSpec
-	status              *rbacstatus.Status
-	settings, config    string
+	reviewer            *appsv1.Deployment
+	// reviews holds the reviewer's configuration, if there is one.
+	reviews          []admissionregistrationv1.ValidatingWebhookConfiguration
+	pods             []corev1.Pod
+	leader           coordinationv1.LeaseSpec
+	status           *rbacstatus.Status
+	settings, config string
 	// inKafka is the image of a ready pod in Kafka's namespace.
 	inKafka string
 	// forbidden lists the types that cannot be read.
@@ -78,7 +81,7 @@ func (w *world) Get(_ context.Context, key client.ObjectKey, into client.Object,
 		service := &admissionregistrationv1.ServiceReference{Namespace: "ns", Name: "sluice"}
 		into.Webhooks = []admissionregistrationv1.MutatingWebhook{{ClientConfig: admissionregistrationv1.WebhookClientConfig{Service: service}}}
 	case *appsv1.Deployment:
-		found := map[string]*appsv1.Deployment{"sluice": w.webhook, "sluice-rbac-sync": w.controller}[key.Name]
+		found := map[string]*appsv1.Deployment{"sluice": w.webhook, "sluice-rbac-sync": w.controller, "sluice-reviewer": w.reviewer}[key.Name]
 		if found == nil {
 			return missing
 		}
@@ -100,6 +103,8 @@ func (w *world) List(_ context.Context, into client.ObjectList, options ...clien
 		return err
 	}
 	switch into := into.(type) {
+	case *admissionregistrationv1.ValidatingWebhookConfigurationList:
+		into.Items = w.reviews
 	case *corev1.PodList:
 		if strings.Contains((&client.ListOptions{}).ApplyOptions(options).LabelSelector.String(), "rbac-sync") {
 			into.Items = w.pods
@@ -109,6 +114,12 @@ func (w *world) List(_ context.Context, into client.ObjectList, options ...clien
 			"spec": {"containers": [{"name": "a", "image": %q}]}}]}`, w.inKafka))
 	}
 	return nil
+}
+
+// review adds a reviewer with this many ready pods.
+func (w *world) review(ready int32) {
+	w.settings, w.reviewer = "reviewChanges: true", &appsv1.Deployment{Status: appsv1.DeploymentStatus{ReadyReplicas: ready}}
+	w.reviews = []admissionregistrationv1.ValidatingWebhookConfiguration{{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{instanceLabel: "sluice"}}}}
 }
 
 // fail makes the rounds for the first cluster fail.
@@ -135,6 +146,14 @@ func TestCheck(t *testing.T) {
 		"webhook deleted":   {change: func(w *world) { w.webhook = nil }, want: "error server-fails", says: "does not exist"},
 		"webhook in shadow": {change: func(w *world) { w.settings = "mode: shadow" }, want: "info shadow-mode"},
 		"mutator in shadow": {change: func(w *world) { w.settings = "{mode: enforce, mutators: {service-links: shadow}}" }, want: "info shadow-mode", says: ": service-links"},
+
+		"reviewer ready":      {change: func(w *world) { w.review(1) }},
+		"reviewer not ready":  {change: func(w *world) { w.review(0) }, want: "error server-fails", says: "ns/sluice-reviewer has no ready pod"},
+		"reviewer not called": {change: func(w *world) { w.review(1); w.reviews = nil }, want: "error server-fails", says: "receives no changes"},
+		"reviewer alone, in shadow mode": {change: func(w *world) {
+			w.review(0)
+			w.uninstalled, w.webhook, w.settings, w.reviews[0].Annotations = true, nil, "mode: shadow", map[string]string{"sluice.dev/settings": "ns/sluice"}
+		}, want: "error server-fails", says: "the reviewer is unavailable"},
 
 		"controller deleted":   {change: func(w *world) { w.controller, w.pods = nil, nil }, want: "error controller-fails", says: "does not exist"},
 		"controller not ready": {change: func(w *world) { w.controller.Status.ReadyReplicas = 0 }, want: "error controller-fails", says: "no ready pod"},

@@ -25,10 +25,15 @@ type Installation struct {
 	Key client.ObjectKey
 	// PolicyOnly is true if it has the admission policy and no webhook.
 	PolicyOnly bool
+	// ReviewerOnly is true if it has the reviewer, and nothing that changes pods.
+	ReviewerOnly bool
 }
 
+// HasWebhook reports whether the installation has the pod webhook.
+func (i *Installation) HasWebhook() bool { return !i.PolicyOnly && !i.ReviewerOnly }
+
 // Locate returns the installation with the named MutatingWebhookConfiguration or, if that does not
-// exist, the one that an admission policy names. It returns nil if there is none in the cluster.
+// exist, the one that an admission policy or a reviewer names. It returns nil if there is none in the cluster.
 func Locate(ctx context.Context, reader client.Reader, configuration string) (*Installation, error) {
 	key, ok, err := WebhookService(ctx, reader, configuration)
 	policyOnly := apierrors.IsNotFound(err)
@@ -36,12 +41,14 @@ func Locate(ctx context.Context, reader client.Reader, configuration string) (*I
 		var policy *admissionregistrationv1.MutatingAdmissionPolicy
 		if policy, err = Policy(ctx, reader, configuration); policy != nil {
 			key.Namespace, key.Name, ok = strings.Cut(policy.Annotations[mutators.SettingsAnnotation], "/")
+		} else if err == nil {
+			return locateReviewer(ctx, reader)
 		}
 	}
 	if !ok {
 		return nil, err
 	}
-	return &Installation{key, policyOnly}, nil
+	return &Installation{Key: key, PolicyOnly: policyOnly}, nil
 }
 
 // Settings returns the settings in effect: the configured ones or, if those are invalid, the last

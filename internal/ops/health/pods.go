@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -14,24 +15,25 @@ import (
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 )
 
-// component is one of the chart's Deployments.
-type component struct {
+// Component is one of the chart's Deployments.
+type Component struct {
 	// title is its name in messages.
 	title  string
 	key    client.ObjectKey
 	labels client.MatchingLabels
 }
 
-func webhookAt(installation client.ObjectKey) component {
-	return component{"webhook", installation, client.MatchingLabels{nameLabel: "sluice", instanceLabel: installation.Name}}
+// Webhook returns the pod webhook of an installation.
+func Webhook(installation client.ObjectKey) Component {
+	return Component{"webhook", installation, client.MatchingLabels{nameLabel: "sluice", instanceLabel: installation.Name}}
 }
 
-func controllerAt(installation client.ObjectKey) component {
+func controllerAt(installation client.ObjectKey) Component {
 	key := client.ObjectKey{Namespace: installation.Namespace, Name: installation.Name + clientconfig.ControllerSuffix}
-	return component{"Roles controller", key, client.MatchingLabels{nameLabel: clientconfig.ControllerApp, instanceLabel: installation.Name}}
+	return Component{"Roles controller", key, client.MatchingLabels{nameLabel: clientconfig.ControllerApp, instanceLabel: installation.Name}}
 }
 
-func (c component) listPods(ctx context.Context, reader client.Reader) ([]corev1.Pod, error) {
+func (c Component) listPods(ctx context.Context, reader client.Reader) ([]corev1.Pod, error) {
 	var pods corev1.PodList
 	err := reader.List(ctx, &pods, client.InNamespace(c.key.Namespace), c.labels)
 	return pods.Items, err
@@ -39,14 +41,14 @@ func (c component) listPods(ctx context.Context, reader client.Reader) ([]corev1
 
 // running is a component as far as it could be read.
 type running struct {
-	component
+	Component
 	deployment                   appsv1.Deployment
 	pods                         []corev1.Pod
 	deploymentUnread, podsUnread error
 }
 
-func read(ctx context.Context, reader client.Reader, c component) *running {
-	r := &running{component: c}
+func read(ctx context.Context, reader client.Reader, c Component) *running {
+	r := &running{Component: c}
 	r.deploymentUnread = reader.Get(ctx, c.key, &r.deployment)
 	r.pods, r.podsUnread = c.listPods(ctx, reader)
 	return r
@@ -97,7 +99,7 @@ func (r *running) failures() (all []string) {
 
 // failure explains why a container is not running. It returns "" if the container is running or
 // starting.
-func (c component) failure(pod *corev1.Pod, status *corev1.ContainerStatus) string {
+func (c Component) failure(pod *corev1.Pod, status *corev1.ContainerStatus) string {
 	waiting := status.State.Waiting
 	switch {
 	case waiting == nil:
@@ -122,18 +124,38 @@ func RollingOut(deployment *appsv1.Deployment) bool {
 
 // WebhookPods lists the webhook pods of an installation.
 func WebhookPods(ctx context.Context, reader client.Reader, installation client.ObjectKey) ([]corev1.Pod, error) {
-	return webhookAt(installation).listPods(ctx, reader)
+	return Webhook(installation).listPods(ctx, reader)
 }
 
 // WebhookUnavailable returns Check's message for a webhook without a ready pod, or "". deployment is
 // empty if it cannot be read.
 func WebhookUnavailable(ctx context.Context, reader client.Reader, installation client.ObjectKey) (why string, deployment *appsv1.Deployment) {
-	w := read(ctx, reader, webhookAt(installation))
+	w := read(ctx, reader, Webhook(installation))
 	return w.unavailable(), &w.deployment
 }
 
 // WebhookFailures returns Check's messages for webhook pods that are not created or do not run.
 func WebhookFailures(ctx context.Context, reader client.Reader, installation client.ObjectKey) ([]string, error) {
-	w := read(ctx, reader, webhookAt(installation))
+	w := read(ctx, reader, Webhook(installation))
 	return w.failures(), w.podsUnread
+}
+
+// Pending explains why an answer might not come from a pod of the current template, or returns "".
+func (c Component) Pending(ctx context.Context, reader client.Reader) string {
+	r := read(ctx, reader, c)
+	if why := r.unavailable(); why != "" {
+		return why
+	}
+	if r.podsUnread != nil || r.deploymentUnread != nil {
+		return fmt.Sprintf("cannot read Deployment %s and its pods; this needs permission to get Deployments and list pods there", c.key)
+	}
+	// A terminating pod still answers on the API server's open connections. One that has outlived
+	// its grace period is on a lost node.
+	draining := slices.ContainsFunc(r.pods, func(pod corev1.Pod) bool {
+		return pod.DeletionTimestamp != nil && time.Now().Before(pod.DeletionTimestamp.Time)
+	})
+	if draining || RollingOut(&r.deployment) {
+		return fmt.Sprintf("old %s pods are still serving; see kubectl -n %s get pods,events", c.title, c.key.Namespace)
+	}
+	return ""
 }

@@ -35,8 +35,8 @@ func (i *Installer) Await(ctx context.Context, cluster kube.Cluster, configurati
 		return "", err
 	}
 	namespace := preferred
-	if installation != nil && !installation.PolicyOnly {
-		if err := i.awaitPods(ctx, installation.Key, configuration, end); err != nil {
+	if installation != nil && installation.HasWebhook() {
+		if err := i.awaitPods(ctx, health.Webhook(installation.Key), configuration, end); err != nil {
 			return "", err
 		}
 		if namespace, err = i.selectedNamespace(ctx, configuration, preferred); err != nil {
@@ -50,9 +50,14 @@ func (i *Installer) Await(ctx context.Context, cluster kube.Cluster, configurati
 	return namespace, err
 }
 
-func (i *Installer) awaitPods(ctx context.Context, installation client.ObjectKey, configuration string, end time.Time) error {
+// AwaitReviewer waits until the reviewer of an installation is ready, and has only pods of its current template.
+func (i *Installer) AwaitReviewer(ctx context.Context, installation client.ObjectKey, configuration string, wait time.Duration) error {
+	return i.awaitPods(ctx, health.Reviewer(installation), configuration, time.Now().Add(wait))
+}
+
+func (i *Installer) awaitPods(ctx context.Context, component health.Component, configuration string, end time.Time) error {
 	for {
-		pending := i.pendingPods(ctx, installation)
+		pending := component.Pending(ctx, i.client)
 		if pending == "" {
 			return nil
 		}
@@ -69,27 +74,6 @@ func (i *Installer) awaitPods(ctx context.Context, installation client.ObjectKey
 		case <-time.After(time.Second):
 		}
 	}
-}
-
-// pendingPods explains why an answer might not come from a new pod, or returns "".
-func (i *Installer) pendingPods(ctx context.Context, installation client.ObjectKey) string {
-	why, deployment := health.WebhookUnavailable(ctx, i.client, installation)
-	if why != "" {
-		return why
-	}
-	pods, err := health.WebhookPods(ctx, i.client, installation)
-	if err != nil || deployment.Name == "" {
-		return fmt.Sprintf("cannot read Deployment %s and its pods; this needs permission to get Deployments and list pods there", installation)
-	}
-	// A terminating pod still answers on the API server's open connections. One that has outlived
-	// its grace period is on a lost node.
-	draining := slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
-		return pod.DeletionTimestamp != nil && time.Now().Before(pod.DeletionTimestamp.Time)
-	})
-	if draining || health.RollingOut(deployment) {
-		return fmt.Sprintf("old webhook pods are still serving; see kubectl -n %s get pods,events", installation.Namespace)
-	}
-	return ""
 }
 
 // selectedNamespace returns a namespace whose pods the webhook receives.

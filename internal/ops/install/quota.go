@@ -22,7 +22,7 @@ var unspecified = regexp.MustCompile(`(?:(requests|limits)\.)?(cpu|memory) for: 
 const uncoveredScope = "insufficient quota to match these scopes"
 
 // resourceValues maps the chart's containers to the values that hold their resources.
-var resourceValues = map[string]string{"sluice": "resources", "rbac-sync": "rbacSync.resources"}
+var resourceValues = map[string]string{"sluice": "resources", "rbac-sync": "rbacSync.resources", "reviewer": "reviewer.resources"}
 
 // checkQuotas creates a pod of a Deployment as a dry run, because the API server accepts a
 // Deployment whose pods it will reject. It returns an error if no such pod can ever pass the quotas,
