@@ -112,3 +112,8 @@ func ServersSettings(ctx context.Context, config *rest.Config, configuration str
 func WrongSettings(ctx context.Context, config *rest.Config, configuration string) ([]string, error) {
 	return audit.WrongSettings(ctx, config, configuration)
 }
+
+// Compare adds the problems between the clusters of several reports. unread names the contexts that failed.
+func Compare(ctx context.Context, reports []*Report, unread []string) {
+	audit.Compare(ctx, reports, unread)
+}
