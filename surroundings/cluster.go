@@ -14,7 +14,6 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
 
-	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/kube/fallback"
 	"github.com/sluice-dev/sluice/internal/kube/watch"
 )
@@ -155,12 +154,7 @@ func (c *Cluster) ConfigMap(ctx context.Context, namespace, name string) (Config
 		if known != Found {
 			return ConfigMap{}, known
 		}
-		read := ConfigMap{Data: map[string]document.Text{}}
-		for key, value := range stringMap(object.Root.Get("data")) {
-			read.Data[key] = document.Text{Value: value}
-		}
-		read.Binary = readBinary(object.Root, nil, read.Data)
-		return read, Found
+		return readConfigMap(object), Found
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strings"
 
 	"golang.org/x/text/encoding/charmap"
 
@@ -15,10 +16,15 @@ import (
 // objectKey identifies an object within a kind.
 type objectKey struct{ namespace, name string }
 
+// readConfigMap gives no positions for an object from a cluster, which has no document.
 func readConfigMap(object Object) ConfigMap {
 	doc, read := object.Document, ConfigMap{Data: map[string]document.Text{}}
 	for _, entry := range object.Root.Get("data").Entries() {
-		if entry.Kind == document.String {
+		switch {
+		case entry.Kind != document.String:
+		case doc == nil:
+			read.Data[entry.Key] = document.Text{Value: strings.Clone(entry.Text())}
+		default:
 			read.Data[entry.Key] = doc.Text(entry)
 		}
 	}
