@@ -80,7 +80,7 @@ func searchBlocked(ctx context.Context, c *Cluster, s settings.Settings) (*block
 		if w == nil || surroundings.KindOf(root) != surroundings.StatefulSet && catalogue.Recognise(ctx, root, "", state) == nil {
 			return nil
 		}
-		if search.templates[w.Object] = w; c.bypassed(w) != "" {
+		if search.templates[w.Object] = w; c.bypassed(w) != "" || s.ReviewChanges && !c.installed() {
 			return nil
 		}
 		next := root.Copy()

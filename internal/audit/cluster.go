@@ -69,7 +69,7 @@ type Cluster struct {
 }
 
 // UseRules makes the audits of a cluster run the rules of a pipeline, which may have custom ones.
-func UseRules(c *Cluster, rules *pipeline.Pipeline) { c.rules = rules }
+func UseRules(c *Cluster, rules *pipeline.Pipeline) { c.rules = rules.WithMutators(true) }
 
 func (c *Cluster) pipeline(s settings.Settings, state surroundings.Surroundings) *pipeline.Pipeline {
 	if c.rules == nil {

@@ -53,10 +53,10 @@ func (c *Cluster) readDeployedWebhook(ctx context.Context) (deployed deployedWeb
 // configured ones.
 func (c *Cluster) effective(written settings.Settings) settings.Settings {
 	if c.WithoutServers() {
-		return Unpatched(written, mutators.InPolicy()...)
+		return unpatched(written, mutators.InPolicy()...)
 	}
 	if written.ReviewChanges && c.forbidden == nil && !c.installed() { // only the reviewer is
-		return Unpatched(written)
+		return unpatched(written)
 	}
 	return written.Effective(c.webhook.image)
 }

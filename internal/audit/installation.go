@@ -40,11 +40,7 @@ func (r *Report) checkInstallation(ctx context.Context, c *Cluster) {
 		r.Problems = append(r.Problems, Problem(problem))
 	}
 	r.working = state.Working
-	key, ok := c.webhookService()
-	if !ok {
-		return
-	}
-	messages, err := settingsErrors(ctx, c.reader, key)
+	messages, err := settingsErrors(ctx, c.reader, c.names.MutatingConfiguration)
 	if err != nil {
 		r.Problems = append(r.Problems, Problem{verdict.AuditSettingsUnread, verdict.Info, "could not check the webhook's settings: " + err.Error()})
 	}

@@ -87,7 +87,7 @@ func (p *Pod) checkMode(ctx context.Context, w *workload.Workload, state surroun
 // namespaceMode describes the mode of a pod without labels of its own, and the injection label that
 // selects it.
 func (c *Cluster) namespaceMode(ctx context.Context, name string) string {
-	mode := mesh.Of(ctx, mesh.Sidecar{Pod: document.NewMapping()}, name, c.moved.State(c)).Mode()
+	mode := mesh.Of(ctx, mesh.Sidecar{Pod: document.NewMapping()}, name, c.moved.State(c.current())).Mode()
 	for _, label := range []string{mesh.InjectionLabel, mesh.RevisionLabel} {
 		if value := c.namespaces[name].labels[label]; value != "" && mode != mesh.AmbientMode {
 			return fmt.Sprintf("%s (%s=%s)", mode, label, value)

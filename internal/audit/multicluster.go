@@ -60,7 +60,7 @@ func (c *Cluster) roots(ctx context.Context, r *Report, config surroundings.Mesh
 	}
 	text := ""
 	for i := 0; i < len(namespaces) && text == ""; i++ {
-		content, _ := c.ConfigMap(ctx, namespaces[i], "istio-ca-root-cert")
+		content, _ := c.current().ConfigMap(ctx, namespaces[i], "istio-ca-root-cert")
 		text = content.Data["root-cert.pem"].Value
 	}
 	if text == "" {

@@ -36,8 +36,8 @@ func (r *Report) checkPolicy(c *Cluster, s *settings.Settings) {
 	}
 }
 
-// Unpatched returns s with all mutators turned off, apart from those that are kept.
-func Unpatched(s settings.Settings, kept ...string) settings.Settings {
+// unpatched returns s with all mutators turned off, apart from those that are kept.
+func unpatched(s settings.Settings, kept ...string) settings.Settings {
 	s.Mutators = maps.Clone(s.Mutators)
 	if s.Mutators == nil {
 		s.Mutators = map[string]settings.Mode{}

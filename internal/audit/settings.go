@@ -47,22 +47,26 @@ func ServersSettings(ctx context.Context, config *rest.Config, configuration str
 // WrongSettings returns one message for each error in the settings configured for the webhook
 // behind the named MutatingWebhookConfiguration. The webhook ignores invalid settings.
 func WrongSettings(ctx context.Context, config *rest.Config, configuration string) ([]string, error) {
-	reader, key, ok, err := connectToWebhook(ctx, config, configuration)
-	if !ok {
+	reader, err := kube.NewClient(config)
+	if err != nil {
 		return nil, err
 	}
-	return settingsErrors(ctx, reader, key)
+	return settingsErrors(ctx, reader, configuration)
 }
 
-// settingsErrors implements WrongSettings for the ConfigMap key.
-func settingsErrors(ctx context.Context, reader client.Reader, key client.ObjectKey) ([]string, error) {
+func settingsErrors(ctx context.Context, reader client.Reader, configuration string) ([]string, error) {
+	installation, err := health.Locate(ctx, reader, configuration)
+	if installation == nil {
+		return nil, err
+	}
+	key := installation.Key
 	var written corev1.ConfigMap
 	if err := reader.Get(ctx, key, &written); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
 	names := pipeline.Names()
 	names.Unread = hasCustomRules(ctx, reader, key)
-	_, err := settings.Parse([]byte(written.Data[settings.ConfigMapKey]), settings.ConfigMapKey, names)
+	_, err = settings.Parse([]byte(written.Data[settings.ConfigMapKey]), settings.ConfigMapKey, names)
 	if err == nil {
 		return nil, nil
 	}

@@ -45,7 +45,7 @@ var cleaners = []string{
 func (a *Admission) reviewChange(ctx context.Context, r *review, reviewer ChangeReviewer) (Response, error) {
 	kind, scales := surroundings.Kind{Group: r.group, Name: r.kind}, r.subresource == "scale" && r.operation == update
 	handled := scales || r.subresource == "" && slices.Contains(reviewed.Kinds, kind) &&
-		(r.operation == update || kind != surroundings.NamespaceKind && (r.operation == create || r.operation == remove))
+		(r.operation == create || r.operation == update || r.operation == remove && kind != surroundings.NamespaceKind)
 	if response, ok := a.outOfScope(r, handled && !slices.Contains(cleaners, r.user)); ok {
 		return response, nil
 	}

@@ -28,6 +28,10 @@ type ReviewerOptions struct {
 
 // RunReviewer is like Run for the server that reviews changes and audits the cluster.
 func RunReviewer(ctx context.Context, options *ReviewerOptions) error {
+	patches := slices.Contains(options.PodWebhook, changes.Pods)
+	if !patches {
+		options.Image = "" // as for sluice audit, which takes it from the pod webhook
+	}
 	found := reports.NewMetrics()
 	if err := metrics.Registry.Register(found); err != nil {
 		return err
@@ -43,7 +47,7 @@ func RunReviewer(ctx context.Context, options *ReviewerOptions) error {
 			return nil, err
 		}
 		inUse := rules.inUse.Load
-		if !slices.Contains(options.PodWebhook, changes.Pods) {
+		if !patches {
 			inUse = withoutPatches(inUse)
 		}
 		cache := watched.New(client)
@@ -70,7 +74,7 @@ func withoutPatches(inUse func() *pipeline.Pipeline) func() *pipeline.Pipeline {
 		mutex.Lock()
 		defer mutex.Unlock()
 		if p := inUse(); p != from {
-			from, unpatched = p, p.With(audit.Unpatched(*p.Settings()), p.State())
+			from, unpatched = p, p.WithMutators(false)
 		}
 		return unpatched
 	}

@@ -57,10 +57,10 @@ webhooks:
         resources: [{{ join ", " .resources }}]
         scope: "*"
 {{- end }}
-      # A new namespace is empty, and the deletion of one is never blocked.
+      # The deletion of a namespace is never blocked.
       - apiGroups: [""]
         apiVersions: ["*"]
-        operations: [UPDATE]
+        operations: [CREATE, UPDATE]
         resources: [namespaces]
         scope: "*"
       - apiGroups: [apps]

@@ -57,7 +57,7 @@ func resultsOf(report *audit.Report, home string) byNamespace {
 		for j := range issue.Places {
 			place := &issue.Places[j]
 			result, object := newResult(issue.Code, issue.Severity, place.Message), audit.ObjectOf(place)
-			if object.Kind != "" {
+			if object.Namespace != "" || object.APIVersion != "" { // a client outside the cluster is no object
 				result.Resources = []verdict.Object{object}
 			}
 			result.Properties = map[string]string{"at": strs.Truncate(place.At, maxMessage/4), "page": issue.Page}

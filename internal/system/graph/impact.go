@@ -33,8 +33,8 @@ type Blocked struct {
 	Equal []verdict.Object
 	// Server holds the client's own pods if they are brokers, controllers or ZooKeeper servers.
 	Server *links.Server
-	// New is true if the client did not have the address before.
-	New bool
+	// New is true if the client did not have the address before, and Waited if its servers did not exist.
+	New, Waited bool
 }
 
 // sample is the members that an Impact traces.
@@ -47,18 +47,20 @@ type sample struct {
 // ImpactOf compares two networks. A client stands only for itself if alone is true for its object.
 func ImpactOf(ctx context.Context, before, after *Network, alone func(root *document.Node) bool) *Impact {
 	s := after.sample(ctx, before, alone)
-	impact, known := &Impact{}, map[blockedID]bool{}
-	for id := range before.blocked(ctx, s.before).all() {
-		known[id] = true
+	impact, known, waiting := &Impact{}, map[blockedID]bool{}, map[blockedID]bool{}
+	for id, one := range before.blocked(ctx, s.before).all() {
+		known[id], waiting[id] = true, LacksServers(one)
 	}
 	found, reported := after.blocked(ctx, s.after), map[*links.End]bool{}
 	for id, one := range found.all() {
 		from := found.dials[one]
-		if reported[one.From] = true; known[id] {
+		if reported[one.From] = true; known[id] && (!waiting[id] || LacksServers(one)) {
 			continue
 		}
 		isNew := from.from != nil && outcomeAt(before.outcomesOf(ctx, s.earlier[from.from], false), from.to).answer == ""
-		impact.Blocked, known[id] = append(impact.Blocked, after.newBlocked(one, s.equal[from.from], isNew)), true
+		blocked := after.newBlocked(one, s.equal[from.from], isNew)
+		blocked.Waited = waiting[id]
+		impact.Blocked, known[id], waiting[id] = append(impact.Blocked, blocked), true, false
 	}
 	for _, member := range s.after {
 		changes := after.changesOf(ctx, member, before.outcomesOf(ctx, s.earlier[member], false))
@@ -73,6 +75,12 @@ func ImpactOf(ctx context.Context, before, after *Network, alone func(root *docu
 		impact.Changes = append(impact.Changes, changes...)
 	}
 	return impact
+}
+
+// LacksServers reports whether a connection fails like that of a client which is created before its servers, as
+// Helm does with a Deployment.
+func LacksServers(one *objects.Connection) bool {
+	return objects.Ending(one.Connection) != nil && slices.Contains([]verdict.Code{verdict.LinkNoService, verdict.LinkNoEndpoints, verdict.LinkNoRecord}, one.Hop().Code)
 }
 
 func (n *Network) newBlocked(one *objects.Connection, equal []verdict.Object, isNew bool) *Blocked {
@@ -98,7 +106,7 @@ func (n *Network) sample(ctx context.Context, before *Network, alone func(root *
 				continue
 			}
 			was, is := before.outcomesOf(ctx, earlier, false), n.outcomesOf(ctx, member, t.hasFew())
-			if slices.EqualFunc(was, is, func(a, b outcome) bool { return a.to == b.to && a.answer == b.answer && a.plain == b.plain }) {
+			if slices.EqualFunc(was, is, endsAlike) {
 				continue
 			}
 			if !t.hasFew() && !alone(member.In.Root) {
@@ -118,6 +126,11 @@ func (n *Network) sample(ctx context.Context, before *Network, alone func(root *
 		}
 	}
 	return s
+}
+
+// endsAlike is false for a connection that still fails, but now reaches a server.
+func endsAlike(was, is outcome) bool {
+	return was.to == is.to && was.answer == is.answer && was.plain == is.plain && (was.answer != mesh.No || was.server != nil || is.server == nil)
 }
 
 // blockedID is equal in two networks if a connection is blocked in the same sense, whatever the reason.

@@ -51,5 +51,5 @@ func (p *Pipeline) requestedFeatures(ctx context.Context, request *Request, w *w
 // PartitionACLs reports whether the brokers that an object runs or describes have partition ACLs on,
 // and otherwise why not. Like Doors, it looks at pods after admission unless SkipMutators is set.
 func (p *Pipeline) PartitionACLs(ctx context.Context, request Request) (answer mesh.Answer, why string) {
-	return p.features.PartitionACLs(ctx, request.Root, request.Namespace, request.SkipMutators)
+	return p.features.PartitionACLs(ctx, request.Root, request.Namespace, request.SkipMutators || p.unpatched)
 }

@@ -25,7 +25,7 @@ func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.ClientLis
 		return nil, nil, err
 	}
 	listeners, authorization := pods.Doors(ctx, w, state)
-	if requested := mutators.NewReview(w, nil, &p.settings, state, w.Object.Namespace).IdentityRequest(ctx); !request.SkipMutators && requested.Enforced && !requested.Plaintext {
+	if requested := mutators.NewReview(w, nil, &p.settings, state, w.Object.Namespace).IdentityRequest(ctx); !request.SkipMutators && !p.unpatched && requested.Enforced && !requested.Plaintext {
 		if err := p.settings.CheckTrustDomain(state.Mesh(ctx).TrustDomain); err != nil {
 			return nil, nil, err
 		}

@@ -36,6 +36,8 @@ type Pipeline struct {
 	mutators     mutators.Mutator
 	engine       *policies.Engine
 	features     *featurefacts.Checker
+	// unpatched makes every request skip the mutators.
+	unpatched bool
 }
 
 // New returns a pipeline that looks up related objects in state.
@@ -46,8 +48,15 @@ func New(s settings.Settings, state surroundings.Surroundings) *Pipeline {
 // With returns a pipeline with the same rules but different settings and cluster state.
 func (p *Pipeline) With(s settings.Settings, state surroundings.Surroundings) *Pipeline {
 	state = surroundings.WithTrustDomain(state, s.Identity.TrustDomain)
-	next := &Pipeline{settings: s, catalogue: workload.By(s.Catalogue()), surroundings: state, mutators: p.mutators, engine: p.engine}
+	next := &Pipeline{settings: s, catalogue: workload.By(s.Catalogue()), surroundings: state, mutators: p.mutators, engine: p.engine, unpatched: p.unpatched}
 	next.features = &featurefacts.Checker{Settings: &next.settings, Around: state, Recogniser: next.catalogue, Admit: next.predictAdmission}
+	return next
+}
+
+// WithMutators returns a pipeline that may or may not patch. Unlike a setting, no annotation overrides it.
+func (p *Pipeline) WithMutators(patches bool) *Pipeline {
+	next := p.With(p.settings, p.surroundings)
+	next.unpatched = !patches
 	return next
 }
 
@@ -166,6 +175,7 @@ type Result struct {
 // Review patches one object and evaluates the rules on it. An error means that the rules could not
 // be evaluated; the object is still patched, and the result holds everything else.
 func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) {
+	request.SkipMutators = request.SkipMutators || p.unpatched
 	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
 	if w == nil {
 		return p.withoutProcess(ctx, &request)

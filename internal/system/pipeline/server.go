@@ -140,7 +140,7 @@ func (p *Pipeline) admitted(ctx context.Context, request Request) (*workload.Wor
 // admit is like admitted for a workload that is already recognized.
 func (p *Pipeline) admit(ctx context.Context, request Request, w *workload.Workload) (*workload.Workload, surroundings.Surroundings, error) {
 	state := p.stateFor(ctx, w)
-	if request.SkipMutators {
+	if request.SkipMutators || p.unpatched {
 		return w, state, nil
 	}
 	admitted := Request{Root: request.Root.Copy(), Namespace: request.Namespace, SkipRules: true, Predict: true}

@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/acl/rolesconfig"
 	"github.com/sluice-dev/sluice/internal/kube/watch"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/internal/model/operator"
@@ -102,7 +103,7 @@ func (r *reader) summarize(ctx context.Context, root *document.Node) *summary {
 	switch {
 	case slices.ContainsFunc(c.Processes, func(p *workload.Process) bool { return p.Role.Serves() }):
 		s.level = server
-	case slices.ContainsFunc(c.Processes, func(p *workload.Process) bool { return p.Role != catalogue.Client }), isInfrastructure(c), r.review.Grants(ctx, request) != nil:
+	case slices.ContainsFunc(c.Processes, func(p *workload.Process) bool { return p.Role != catalogue.Client }), isInfrastructure(c), r.runsController(ctx, c), r.review.Grants(ctx, request) != nil:
 		s.level = infrastructure
 	default:
 		if result, _ := r.review.Review(ctx, request); result.Recognised { // the system reports an error
@@ -111,6 +112,11 @@ func (r *reader) summarize(ctx context.Context, root *document.Node) *summary {
 	}
 	s.configMaps = r.read
 	return s
+}
+
+func (r *reader) runsController(ctx context.Context, c *links.Client) bool {
+	_, runs := rolesconfig.FileOf(ctx, r, c.Pod, c.Object.Namespace)
+	return runs
 }
 
 func isUsualPort(port int) bool { return port == 2181 || 9092 <= port && port <= 9098 }

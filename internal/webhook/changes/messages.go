@@ -48,10 +48,10 @@ func (r *review) describe(findings []system.Finding) (all []Message) {
 	return all
 }
 
-// isCut reports whether a finding is about a client in the cluster that certainly cannot connect.
+// isCut reports whether a finding is about a client in the cluster that certainly cannot connect, and was not waiting for its servers.
 func isCut(f *system.Finding) bool {
 	b := f.Blocked
-	return b != nil && b.Obstacle == "" && b.DependsOn == "" && objects.Ending(b.Connection.Connection) != nil && b.From.Object.Namespace != ""
+	return b != nil && !b.Waited && b.Obstacle == "" && b.DependsOn == "" && objects.Ending(b.Connection.Connection) != nil && b.From.Object.Namespace != ""
 }
 
 // mayShow reports whether the author of the change may read a finding.
@@ -235,7 +235,7 @@ func (r *review) describeDoubts(changes []graph.Change) []Message {
 		clients.add(change.Client)
 		clients.add(change.Equal...)
 		if because == "" && r.mayExplain(change.Connection.Connection, change.Because) {
-			because = ": " + r.redact(change.Because)
+			because = ": " + strings.Replace(r.redact(change.Because), "use --probe", "try it with sluice can-connect --probe", 1)
 		}
 	}
 	if len(clients.objects) == 0 {

@@ -40,6 +40,11 @@ func (r *Request) namespace() string {
 	return r.name().Namespace
 }
 
+// isCleanup reports whether it is a deletion that leaves the pods running, has already begun, or is up to a controller.
+func (r *Request) isCleanup() bool {
+	return r.Object == nil && (r.Orphans || r.Old.At("metadata", "deletionTimestamp") != nil || workload.ControllerOf(r.Old) != nil)
+}
+
 // isUnchanged reports whether it is an update of nothing but the status or bookkeeping, such as finalizers.
 func (r *Request) isUnchanged() bool {
 	if r.Object == nil || r.Old == nil {

@@ -42,7 +42,9 @@ func (r *review) run(ctx context.Context) Result {
 		findings[i] = &added[i].Finding
 	}
 	waivers := r.After.Pipeline.Decide(r.root(), r.namespace(), findings)
-	added = slices.DeleteFunc(added, func(f system.Finding) bool { return f.Action == verdict.ActionOff || r.isReported(&f) })
+	added = slices.DeleteFunc(added, func(f system.Finding) bool {
+		return f.Action == verdict.ActionOff || r.isReported(&f) || isOfStoppedServer(&f)
+	})
 
 	result := Result{Undecided: r.undecided}
 	var notes []string
@@ -75,6 +77,15 @@ func (r *review) run(ctx context.Context) Result {
 	return result
 }
 
+// isOfStoppedServer reports whether a finding is about a connection of a server without replicas, such as to itself.
+func isOfStoppedServer(f *system.Finding) bool {
+	if f.Blocked == nil || f.Blocked.Server == nil {
+		return false
+	}
+	replicas, set := f.Blocked.Server.In.Root.At("spec", "replicas").Int()
+	return set && replicas == 0
+}
+
 // isReported is true if the pod webhook reports a finding at least as strictly.
 func (r *review) isReported(f *system.Finding) bool {
 	return slices.ContainsFunc(r.reported, func(other verdict.Finding) bool {
@@ -91,8 +102,10 @@ func (r *review) whyNotDenied(f *system.Finding, effect *system.Effect) string {
 		return "the review is incomplete"
 	case f.Blocked != nil && f.Blocked.DependsOn != "":
 		return "it is not certain that the connection fails"
-	case f.Blocked != nil && f.Blocked.New && slices.Contains(notDeployed, f.Blocked.Hop().Code):
+	case f.Blocked != nil && f.Blocked.New && graph.LacksServers(f.Blocked.Connection):
 		return "the servers may not have been deployed yet"
+	case f.Blocked != nil && f.Blocked.Waited:
+		return "the client could not connect before either"
 	case f.Blocked == nil && r.After.Pipeline.ForbidsAnnotations(f.Rule): // a team must not trade one finding for another
 		return ""
 	case heals:
@@ -103,9 +116,6 @@ func (r *review) whyNotDenied(f *system.Finding, effect *system.Effect) string {
 		return ""
 	}
 }
-
-// notDeployed are the failures of a client that is created before its servers, as Helm does with a Deployment.
-var notDeployed = []verdict.Code{verdict.LinkNoService, verdict.LinkNoEndpoints, verdict.LinkNoRecord}
 
 func count(all []system.Finding, counts func(system.Finding) bool) int {
 	return len(slices.DeleteFunc(slices.Clone(all), func(f system.Finding) bool { return !counts(f) }))

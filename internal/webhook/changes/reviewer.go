@@ -128,7 +128,7 @@ func (v *Reviewer) Stored(ctx context.Context, kind surroundings.Kind, namespace
 
 // Review answers before the context ends.
 func (v *Reviewer) Review(ctx context.Context, request *Request) Result {
-	if request.isUnchanged() || !v.pipeline().MayDeny(request.root()) || request.Object == nil && (request.Orphans || workload.ControllerOf(request.Old) != nil) {
+	if request.isUnchanged() || !v.pipeline().MayDeny(request.root()) || request.isCleanup() {
 		return Result{Unrelated: true}
 	}
 	if !v.Ready() {
