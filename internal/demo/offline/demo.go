@@ -47,6 +47,9 @@ func Run(ctx context.Context, out io.Writer, patches bool) error {
 			return err
 		}
 	}
+	if err := reviewChange(ctx, &text); err != nil {
+		return err
+	}
 	text.WriteString("\nNext: sluice demo --patches, or sluice demo cluster to write to a real broker.\n")
 	_, err = io.WriteString(out, text.String())
 	return err
