@@ -214,7 +214,7 @@ fuzz-quick: ## Run each fuzz target on 10,000 inputs, without coverage guidance
 bench: build test-assets $(kubeconform) $(conftest) $(schemas) ## Compare performance with similar tools; BENCHFLAGS=-short runs each once
 	$(GO) run -C test/bench . -sluice $(CURDIR)/bin/sluice -kubeconform $(kubeconform) \
 		-conftest $(conftest) -schemas $(schemas) $(BENCHFLAGS)
-	SLUICE_BENCH=1 $(GO) test -C test/apiserver -count=1 -v -run 'TestNoRequestFails' .
+	SLUICE_BENCH=1 $(GO) test -C test/apiserver -count=1 -v -timeout 30m -run 'TestNoRequestFails|TestTheReviewerAtScale' .
 
 .PHONY: generate
 generate: ## Regenerate the rule index, the schemas, the reference pages and the transcripts

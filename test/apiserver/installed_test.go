@@ -31,6 +31,8 @@ type installation struct {
 	objects   []*unstructured.Unstructured
 	balancer  *balancer
 	replicas  []*served
+	// alone is true on a control plane that ends with the test, so that nothing has to be deleted.
+	alone bool
 }
 
 // installChart applies the chart with extra values and starts a webhook. It selects the namespaces
@@ -100,6 +102,9 @@ func (i *installation) apply(t *testing.T, object *unstructured.Unstructured) {
 	t.Helper()
 	if err := plane.client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(object.DeepCopy()), client.FieldOwner("sluice-install")); err != nil {
 		t.Fatalf("%s %s: %v", object.GetKind(), object.GetName(), err)
+	}
+	if i.alone {
+		return
 	}
 	t.Cleanup(func() {
 		if err := client.IgnoreNotFound(plane.client.Delete(context.Background(), object.DeepCopy())); err != nil {

@@ -2,6 +2,7 @@ package apiserver
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/ecdsa"
 	"crypto/elliptic"
@@ -53,6 +54,8 @@ type served struct {
 	listen, metrics, health  string
 	certificate, key, config string
 	environment              []string
+	// command is serve if it is empty.
+	command string
 
 	client   *http.Client
 	process  *exec.Cmd
@@ -105,7 +108,7 @@ func newServed(t *testing.T, user string) *served {
 func (s *served) run(t *testing.T, flags []string) {
 	t.Helper()
 	arguments := append([]string{
-		"serve", "--listen", s.listen, "--metrics", s.metrics, "--health", s.health,
+		cmp.Or(s.command, "serve"), "--listen", s.listen, "--metrics", s.metrics, "--health", s.health,
 		"--kubeconfig", s.config, "--drain", "0s", "--log-level", "debug",
 	}, flags...)
 	program, err := os.Executable()

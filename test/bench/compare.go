@@ -17,7 +17,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
 )
 
 // comparison is the time for loading and checking many clients, and for comparing that system with one in
@@ -66,14 +65,14 @@ func (s shape) compare(ctx context.Context, clients int) (took comparison, err e
 		return took, err
 	}
 	c := system.Compare(before, before.Derive(ctx, change))
-	connections, unknown := c.Connections(ctx)
 	permissions := c.Permissions(ctx)
-	findings, failed := c.Findings(ctx)
+	effect, failed := c.Effect(ctx)
 	took.changed = time.Since(start)
-	if len(connections) != 1 || !connections[0].Breaks() || len(permissions) > 0 || !slices.ContainsFunc(findings, func(f verdict.Finding) bool { return f.Rule == "mesh/client-cut-off" }) {
+	connections, findings := effect.Connections, effect.Added
+	if len(connections) != 1 || !connections[0].Breaks() || len(permissions) > 0 || !slices.ContainsFunc(findings, func(f system.Finding) bool { return f.Rule == "mesh/client-cut-off" }) {
 		err = fmt.Errorf("the change has %d connections, %d permissions and %d findings, instead of one client that is cut off", len(connections), len(permissions), len(findings))
 	}
-	return took, errors.Join(unknown, failed, err)
+	return took, errors.Join(failed, err)
 }
 
 func readObjects(text string, state *surroundings.Files) (all []pipeline.Request, err error) {

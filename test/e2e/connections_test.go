@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: links cli/connections audit/running.go
+// Proves: links cli/connections internal/audit/running.go
 
 import (
 	"bytes"

@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: webhook/identity_guard.go charts/sluice/templates/identityguard.yaml mutators/identity_outcome.go mutators/principal_builder_plugin.go
+// Proves: internal/webhook/identity_guard.go charts/sluice/templates/identityguard.yaml mutators/identity_outcome.go mutators/principal_builder_plugin.go
 
 import (
 	"context"

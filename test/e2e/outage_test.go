@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: webhook/configuration.go webhook/scope.go webhook/mutating_policy.go charts/sluice/templates/*webhookconfiguration.yaml charts/sluice/templates/mutatingadmissionpolicy.yaml
+// Proves: internal/webhook/configuration.go internal/webhook/scope.go internal/webhook/mutating_policy.go charts/sluice/templates/*webhookconfiguration.yaml charts/sluice/templates/mutatingadmissionpolicy.yaml
 
 import (
 	"bytes"

@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: cli/cluster/upgrade.go charts/stored.go webhook/settings.go webhook/last_settings.go webhook/validate_settings.go
+// Proves: cli/cluster/upgrade.go charts/stored.go internal/webhook/settings.go internal/webhook/last_settings.go internal/webhook/validate_settings.go
 
 import (
 	"context"

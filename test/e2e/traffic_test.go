@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: links mesh cli/connections audit/running.go audit/export.go pipeline/network.go pipeline/links.go test/e2e/traffic_*_test.go
+// Proves: links mesh cli/connections internal/audit/running.go internal/audit/export.go pipeline/network.go pipeline/links.go test/e2e/traffic_*_test.go
 
 import (
 	"flag"

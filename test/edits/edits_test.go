@@ -6,6 +6,7 @@ package edits
 import (
 	"bytes"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -220,6 +221,30 @@ func where(findings []verdict.Finding) string {
 		all = append(all, fmt.Sprintf("%s in line %d", finding.Rule, finding.Line))
 	}
 	return strings.Join(all, ", ")
+}
+
+var export = flag.String("export", "", "write the edits as JSON to this file, for test/apiserver")
+
+func TestEachEditChangesItsDeployment(t *testing.T) {
+	type exported struct{ Rule, Deployment, Before, After string }
+	var all []exported
+	for _, e := range edits {
+		manifest, err := os.ReadFile(filepath.Join("deployments", e.deployment+".yaml"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		edited, _ := e.apply(t, string(manifest))
+		if all = append(all, exported{e.rule, e.deployment, string(manifest), edited}); edited == string(manifest) {
+			t.Errorf("the edit of %s for %s changes nothing", e.deployment, e.rule)
+		}
+	}
+	text, err := json.Marshal(all)
+	if err == nil && *export != "" {
+		err = os.WriteFile(*export, text, 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 }
 
 func TestEachRuleHasAnEdit(t *testing.T) {
