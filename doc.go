@@ -38,7 +38,7 @@
 // # Entry points
 //
 //   - cli has the commands, with internal/cli. diagnosis matches logs for sluice diagnose.
-//   - internal/webhook answers admission reviews, with certs, and charts installs it.
+//   - internal/webhook answers admission reviews of pods and of other changes, with certs, and charts installs it.
 //   - internal/audit inspects a running cluster. Packages webhook and audit are their released APIs.
 //   - internal/ops installs, restarts and reaches brokers.
 //   - wait runs in Kafka's pods, for init ordering.
