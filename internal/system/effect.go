@@ -80,12 +80,12 @@ func (c Comparison) Losses(ctx context.Context) (all []Loss, unknown error) {
 			unknown = errors.Join(unknown, one.Unknown)
 		}
 		lost := lostBy(one.Changes)
-		network, err := c.After.Network(ctx)
+		network, err := c.Before.Network(ctx) // a deleted KafkaUser no longer shows its clients' principal
 		if lost == nil || err != nil {
 			continue
 		}
 		var brokers []*document.Node
-		for _, cluster := range c.After.Inventory(ctx).Select(one.Cluster) {
+		for _, cluster := range c.Before.Inventory(ctx).Select(one.Cluster) {
 			for _, broker := range cluster.Brokers {
 				brokers = append(brokers, broker.Root)
 			}
@@ -127,4 +127,19 @@ func lostBy(changes []aclusage.Change) map[string][]access.Permission {
 		return nil
 	}
 	return lost
+}
+
+// OnlyRevokes reports whether some permissions are certainly lost, and none are gained.
+func (c Comparison) OnlyRevokes(ctx context.Context) (revokes bool) {
+	for _, one := range c.Permissions(ctx) {
+		for i := range one.Changes {
+			for _, permission := range one.Changes[i].Rights {
+				if permission.Gained != 0 {
+					return false
+				}
+				revokes = revokes || permission.Lost != 0
+			}
+		}
+	}
+	return revokes
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // maxReasons limits the lines that explain who is cut off.
@@ -68,7 +69,12 @@ func (r *review) mayExplain(c *links.Connection, text string) bool {
 	if from := c.From.Object.Namespace; from != "" && from != r.namespace() {
 		return false
 	}
-	return c.Server == nil || c.Server.Object.Namespace == r.namespace() || !strings.Contains(text, c.Server.Object.Name) || strings.Contains(c.To, c.Server.Object.Name)
+	if c.Server == nil || c.Server.Object.Namespace == r.namespace() {
+		return true
+	}
+	return !slices.ContainsFunc([]string{c.Server.Object.Name, c.Server.Called, workload.OwnerOf(c.Server.In.Root).Name}, func(name string) bool {
+		return strings.Contains(text, name) && !strings.Contains(c.To, name)
+	})
 }
 
 // named matches a workload or an operator's resource as verdict.Object prints it.

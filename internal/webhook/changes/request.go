@@ -77,7 +77,18 @@ func (r *Request) change() system.Change {
 	}
 	// Admission patches the pods of a template, and nothing else that arrives here.
 	patched := slices.Contains(reviewed.Workloads, r.kind())
-	return system.Change{Apply: []pipeline.Request{{Root: r.Object, SkipMutators: !patched, Creating: r.Old == nil}}}
+	return system.Change{Apply: []pipeline.Request{{Root: reconciled(r.Object), SkipMutators: !patched, Creating: r.Old == nil}}}
+}
+
+// reconciled returns an object as it will be once its operator has seen it. At admission, the status always lags.
+func reconciled(root *document.Node) *document.Node {
+	generation, ok := root.At("metadata", "generation").Int()
+	if !ok || root.At("status", "observedGeneration") == nil {
+		return root
+	}
+	root = root.Copy()
+	document.NewEditor(root).Set(root.Get("status"), "observedGeneration", document.NewNumber(generation))
+	return root
 }
 
 // Result is the answer to a Request.

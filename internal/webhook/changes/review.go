@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts"
@@ -50,7 +51,7 @@ func (r *review) run(ctx context.Context) Result {
 	var notes []string
 	for i := range added {
 		if f := &added[i]; f.Action == verdict.ActionDeny {
-			if why := r.whyNotDenied(f, effect); why != "" {
+			if why := r.whyNotDenied(ctx, f, effect); why != "" {
 				f.Action, f.NotDenied, notes = verdict.ActionWarn, why, append(notes, "not denied, because "+why)
 			}
 		}
@@ -94,7 +95,7 @@ func (r *review) isReported(f *system.Finding) bool {
 }
 
 // whyNotDenied returns "" if a finding whose action is deny may block the change.
-func (r *review) whyNotDenied(f *system.Finding, effect *system.Effect) string {
+func (r *review) whyNotDenied(ctx context.Context, f *system.Finding, effect *system.Effect) string {
 	isError := func(f system.Finding) bool { return f.Severity == verdict.Error }
 	heals := slices.ContainsFunc(effect.Connections, func(change graph.Change) bool { return change.Heals() })
 	switch {
@@ -108,6 +109,8 @@ func (r *review) whyNotDenied(f *system.Finding, effect *system.Effect) string {
 		return "the client could not connect before either"
 	case f.Blocked == nil && r.After.Pipeline.ForbidsAnnotations(f.Rule): // a team must not trade one finding for another
 		return ""
+	case f.Blocked == nil && f.Rule != lossfacts.Rule && strings.HasPrefix(f.Rule, "acl/") && r.OnlyRevokes(ctx):
+		return "it only revokes permissions"
 	case heals:
 		return "it also repairs a connection"
 	case count(effect.Fixed, isError) > count(effect.Added, isError):
