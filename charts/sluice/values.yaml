@@ -131,7 +131,7 @@ reviewer:
       # -- Memory request.
       memory: 128Mi
     limits:
-      # -- Memory limit, sized for 2,000 clients and 10,000 other pods.
+      # -- Memory limit. The reviewer needs more with every pod in the cluster.
       memory: 512Mi
   # -- `GOMEMLIMIT` of the reviewer. Raise it together with the memory limit.
   goMemoryLimit: 256MiB
