@@ -140,6 +140,12 @@ func (c *reviewedCluster) startReviewer(flags ...string) {
 			t.Log(regexp.MustCompile(`(?m)^.*"level":"(DEBUG|INFO)".*\n`).ReplaceAllString(reviewer.wait(t).stderr, ""))
 		}
 	})
+	// Loading 12,000 pods takes longer than ready waits.
+	for end := time.Now().Add(3 * waitTimeout); os.Getenv("SLUICE_BENCH") != "" && time.Now().Before(end); time.Sleep(time.Second) {
+		if status, _, _ := reviewer.get(t.Context(), reviewer.health, "/readyz"); status == http.StatusOK {
+			break
+		}
+	}
 	c.reviewer.ready(t, http.StatusOK, "")
 	c.put("{apiVersion: v1, kind: Namespace, metadata: {name: probe}}")
 	eventually(t, "the first review", func(context.Context) error {

@@ -113,9 +113,10 @@ func listingsOf(root *document.Node, namespace string) []listing {
 	return all
 }
 
-// learn adds the words below a node, apart from the hosts that a rule or route is for.
+// learn adds the words below a node, apart from the hosts that a rule or route is for, and the content of an
+// EnvoyFilter's patch, which selects no client.
 func (c *classifier) learn(node *document.Node, parent string) {
-	if node == nil || node.Key == "hosts" && node.Kind == document.Sequence || node.Key == "host" && (parent == "spec" || parent == "destination") {
+	if node == nil || node.Key == "hosts" && node.Kind == document.Sequence || node.Key == "host" && (parent == "spec" || parent == "destination") || node.Key == "value" && parent == "patch" {
 		return
 	}
 	c.words[node.Key] = true
