@@ -297,7 +297,7 @@ func (c *reviewedCluster) runPod(workload client.Object, ordinal int, template *
 	}
 	if meshed {
 		var injected corev1.PodTemplateSpec
-		if err := yaml.UnmarshalStrict([]byte(strings.ReplaceAll(injectedSidecar, "OWNER", owner)), &injected); err != nil {
+		if err := yaml.UnmarshalStrict([]byte(strings.ReplaceAll(injectedSidecar, "$WORKLOAD", owner)), &injected); err != nil {
 			return err
 		}
 		maps.Copy(pod.Labels, injected.Labels)
@@ -341,13 +341,13 @@ func deploymentText(namespace, name, address string) string {
 // injectedSidecar has about the size of what Istio adds to a pod, and like it names the workload.
 const injectedSidecar = `
 metadata:
-  labels: {security.istio.io/tlsMode: istio, service.istio.io/canonical-name: OWNER, service.istio.io/canonical-revision: latest}
+  labels: {security.istio.io/tlsMode: istio, service.istio.io/canonical-name: $WORKLOAD, service.istio.io/canonical-revision: latest}
   annotations:
     istio.io/rev: default
     kubectl.kubernetes.io/default-container: app
     prometheus.io/path: /stats/prometheus
     prometheus.io/port: "15020"
-    checksum/config: OWNER
+    checksum/config: $WORKLOAD
     sidecar.istio.io/status: '{"initContainers":["istio-init","istio-proxy"],"volumes":["workload-socket","credential-socket","workload-certs","istio-envoy"],"revision":"default"}'
 spec:
   initContainers:
@@ -376,8 +376,8 @@ spec:
     - {name: ISTIO_META_APP_CONTAINERS, value: app}
     - {name: ISTIO_META_CLUSTER_ID, value: Kubernetes}
     - {name: ISTIO_META_INTERCEPTION_MODE, value: REDIRECT}
-    - {name: ISTIO_META_WORKLOAD_NAME, value: OWNER}
-    - {name: ISTIO_META_OWNER, value: "kubernetes://apis/apps/v1/deployments/OWNER"}
+    - {name: ISTIO_META_WORKLOAD_NAME, value: $WORKLOAD}
+    - {name: ISTIO_META_OWNER, value: "kubernetes://apis/apps/v1/deployments/$WORKLOAD"}
     - {name: ISTIO_META_MESH_ID, value: cluster.local}
     - {name: TRUST_DOMAIN, value: cluster.local}
     ports: [{name: http-envoy-prom, containerPort: 15090}]
