@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/acl/aclusage"
 	"github.com/sluice-dev/sluice/internal/system/graph"
 	"github.com/sluice-dev/sluice/internal/system/inventory"
+	"github.com/sluice-dev/sluice/internal/system/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -46,8 +47,14 @@ func (c Comparison) Effect(ctx context.Context) (*Effect, error) {
 	for _, blocked := range impact.Blocked {
 		added.add(c.After.evaluate(ctx, blocked))
 	}
-	fixed := slices.DeleteFunc(without(was, is), func(f Finding) bool { return slices.Contains(c.After.deleted, f.Home) })
+	fixed := slices.DeleteFunc(without(was, is), func(f Finding) bool { return c.deletes(f.Home) })
 	return &Effect{added.findings, fixed, impact.Changes}, cmp.Or(added.err, ctx.Err())
+}
+
+// deletes reports whether the change removes an object, or the owner of some pods.
+func (c Comparison) deletes(name verdict.Object) bool {
+	isNamed := func(object pipeline.Request) bool { return nameOf(&object) == name }
+	return slices.Contains(c.After.deleted, name) || slices.ContainsFunc(c.Before.Objects, isNamed) && !slices.ContainsFunc(c.After.Objects, isNamed)
 }
 
 // without returns the distinct findings that others lacks. The fingerprint covers the rule, the object and the
