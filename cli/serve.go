@@ -63,15 +63,17 @@ func reviewerCommand(a *app.App) *cobra.Command {
 		Use:   "reviewer",
 		Short: "Run the webhook that reviews changes, and the continuous audit",
 		Long: `Run the reviewer. It watches the cluster, and /review reports what a change to a
-policy, Service, RoleBinding or workload would do to Kafka and its clients. After
-each change it audits the cluster, and writes a policy report to each namespace.
+policy, Service, RoleBinding or workload would do to Kafka and its clients.
+After each change it audits the cluster, and writes a policy report to each
+namespace that has findings.
 
 The chart runs it if reviewer.enabled is true. See docs/review.md.
 
-It reads no Secret. Unless --cert and --key are given, each replica keeps a CA in
-memory, and adds it to the caBundle of its webhook configuration.`,
+It reads no Secret. Unless --cert and --key are given, each replica keeps a CA
+in memory, and adds it to the caBundle of its webhook configuration.`,
 		Example: `  # Install only the reviewer
-  sluice install --set reviewer.enabled=true --set replicas=0 --set admissionPolicy.enabled=false
+  sluice install --set reviewer.enabled=true --set replicas=0 \
+    --set admissionPolicy.enabled=false
 
   # Run in a pod that has its namespace in $POD_NAMESPACE
   sluice reviewer --settings /config/settings.yaml`,
