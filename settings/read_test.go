@@ -44,6 +44,8 @@ func TestEveryKeyIsRead(t *testing.T) {
 			Clients: true, Limits: "kafka-limits", Learn: true, OldProducers: []string{"legacy/gateway", "plant/meter.v1"}, PartitionACLs: true, AuditLog: true,
 		},
 		Roles: settings.Roles{Namespaces: []string{"kafka"}, Controller: settings.DefaultController},
+
+		ReviewChanges: true,
 		Images: settings.Images{
 			Registry: "mirror.example.com:5000/sluice", PullSecrets: []string{"mirror"},
 			Wait: "ghcr.io/sluice-dev/sluice:v1.2.3",
@@ -97,7 +99,7 @@ func TestAnchorsAreFollowed(t *testing.T) {
 
 func TestErrorsHavePositionAndAllowedValues(t *testing.T) {
 	for _, test := range []struct{ name, input, want string }{
-		{"unknown key", "mdoe: shadow\n", `s.yaml:1:1: unknown key "mdoe": the settings file accepts mode, mutators, actions, waivers, mesh, identity, roles, distributions, images and initOrdering`},
+		{"unknown key", "mdoe: shadow\n", `s.yaml:1:1: unknown key "mdoe": the settings file accepts mode, mutators, actions, waivers, mesh, identity, roles, reviewChanges, distributions, images and initOrdering`},
 		{"unknown nested key", "mesh:\n  rootNamespce: x\n", `s.yaml:2:3: unknown key "rootNamespce": mesh accepts rootNamespace and inboundDelivery`},
 		{"a template-only mutator", "mutators: {service-links: off, rack: enforce}\n", `s.yaml:1:32: rack cannot be enabled in the settings`},
 		{"unknown mutator", "mutators:\n  hold: off\n", `s.yaml:2:3: unknown key "hold": mutators accepts hold-application, quorum-listen, shutdown-order, init-ordering, principal-builder and service-links`},
@@ -108,7 +110,7 @@ func TestErrorsHavePositionAndAllowedValues(t *testing.T) {
 		{"a number for a name", "mesh: {rootNamespace: 7}\n", `s.yaml:1:23: "7" is not allowed here: use a non-empty string`},
 		{"an empty name", "mesh: {rootNamespace: ''}\n", `s.yaml:1:23: "" is not allowed here: use a non-empty string`},
 		{"a list of modes", "mutators: [service-links]\n", `s.yaml:1:11: mutators must be a mapping with the keys hold-application,`},
-		{"the root is a list", "- mode: off\n", `s.yaml:1:1: the settings file must be a mapping with the keys mode, mutators, actions, waivers, mesh, identity, roles, distributions, images and initOrdering`},
+		{"the root is a list", "- mode: off\n", `s.yaml:1:1: the settings file must be a mapping with the keys mode, mutators, actions, waivers, mesh, identity, roles, reviewChanges, distributions, images and initOrdering`},
 		{"a duplicate key", "mode: off\nmode: shadow\n", `s.yaml:2:1: duplicate key mode, first defined on line 1`},
 		{"a duplicate mutator", "mutators:\n  service-links: off\n  service-links: off\n", `s.yaml:3:3: duplicate key service-links, first defined on line 2`},
 		{"invalid UTF-8", "# für\n# f\xfcr\nmode: off\n", "s.yaml:2:4: byte 0xfc is not valid UTF-8 (it is ü in Windows-1252): save the file as UTF-8"},

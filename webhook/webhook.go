@@ -32,8 +32,6 @@ type (
 )
 
 // The released constants.
-//
-//nolint:revive // each is documented where it is defined
 const (
 	MaxBody                 = webhook.MaxBody
 	DefaultPrincipalBuilder = webhook.DefaultPrincipalBuilder

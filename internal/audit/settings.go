@@ -102,7 +102,8 @@ func InstalledRules(ctx context.Context, c *Cluster) (*policies.Bundle, error) {
 	}
 	for _, suffix := range []string{"", "-reviewer"} {
 		var deployment appsv1.Deployment
-		if err := c.reader.Get(ctx, client.ObjectKey{Namespace: installation.Key.Namespace, Name: installation.Key.Name + suffix}, &deployment); client.IgnoreNotFound(err) != nil {
+		key := client.ObjectKey{Namespace: installation.Key.Namespace, Name: installation.Key.Name + suffix}
+		if err := client.IgnoreNotFound(c.reader.Get(ctx, key, &deployment)); err != nil {
 			return nil, err
 		}
 		for _, volume := range deployment.Spec.Template.Spec.Volumes {

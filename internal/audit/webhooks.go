@@ -140,11 +140,12 @@ func (r *Report) checkWebhooks(c *Cluster, reviewerRuns bool) {
 	add := func(code verdict.Code, severity verdict.Severity, format string, arguments ...any) {
 		r.Problems = append(r.Problems, Problem{code, severity, fmt.Sprintf(format, arguments...)})
 	}
-	if c.WithoutServers() {
+	switch {
+	case c.WithoutServers():
 		add(verdict.AuditWithoutServers, verdict.Info, "no webhook runs; only MutatingAdmissionPolicy %s patches pods", c.policy.Name)
-	} else if reviewerRuns && !c.installed() {
+	case reviewerRuns && !c.installed():
 		add(verdict.AuditNotInstalled, verdict.Info, "only the reviewer is installed, so no pod is patched")
-	} else if !c.installed() {
+	case !c.installed():
 		add(verdict.AuditNotInstalled, verdict.Warning, "MutatingWebhookConfiguration %s not found", c.names.MutatingConfiguration)
 	}
 	oursSeen := false

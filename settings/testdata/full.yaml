@@ -56,6 +56,7 @@ distributions:
         - variables: {OUR_LISTENERS: listeners, OUR_AUTO: {property: auto.create.topics.enable, "true": "yes", "false": "no"}}
         - rule: {prefix: OUR_, replace: [{from: _, to: .}]}
     serviceLinks: ignored
+reviewChanges: true
 roles:
   namespaces: [kafka]
   controller: sluice-system/sluice-rbac-sync

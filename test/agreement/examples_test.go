@@ -11,7 +11,7 @@ import (
 const examples = "../../examples"
 
 // withoutClients are the examples that name no address.
-var withoutClients = []string{"namespace.yaml", "roles", "rules", "wasm"}
+var withoutClients = []string{"environments", "namespace.yaml", "roles", "rules", "wasm"}
 
 // applied returns the files of an example as its README applies them.
 func applied(t *testing.T, name string) []string {

@@ -41,10 +41,10 @@ func parityCases(c *reviewedCluster) (all []parityCase) {
 	if output, err := exec.CommandContext(c.t.Context(), "go", "test", "-C", "../edits", "-vet=off", "-run", "ChangesItsDeployment", ".", "-export", file).CombinedOutput(); err != nil {
 		c.t.Fatalf("%v: %s", err, output)
 	}
-	var edits []struct{ Rule, Deployment, Before, After string }
+	var edits []map[string]string
 	c.must(json.Unmarshal([]byte(c.read(file)), &edits))
 	for _, e := range edits {
-		all = append(all, parityCase{e.Rule + " " + e.Deployment, "../edits/settings.yaml", c.decode(e.Before), c.decode(e.After)})
+		all = append(all, parityCase{e["name"], "../edits/settings.yaml", c.decode(e["before"]), c.decode(e["after"])})
 	}
 	for _, f := range readFixtures(c.t) {
 		one, directory := parityCase{name: f.name, settingsFile: f.settingsFile}, filepath.Join("..", "fixtures", f.name)
@@ -265,7 +265,9 @@ func (p *parity) check() map[string]string {
 		input.WriteString("---\n" + string(text))
 	}
 	cli.Run(p.t.Context(), []string{"check", "--as-written", "-o", "json", "--settings", p.settingsFile, "-"}, strings.NewReader(input.String()), &out, &failed)
-	var report struct{ Findings []verdict.Finding }
+	var report struct {
+		Findings []verdict.Finding `json:"findings"`
+	}
 	if err := json.Unmarshal([]byte(out.String()), &report); err != nil {
 		p.t.Fatalf("%v: %s", err, &failed)
 	}

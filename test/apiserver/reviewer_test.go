@@ -28,6 +28,7 @@ import (
 	"github.com/sluice-dev/sluice/cli"
 	"github.com/sluice-dev/sluice/internal/audit"
 	"github.com/sluice-dev/sluice/internal/audit/reports"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/policies"
 )
 
@@ -211,10 +212,9 @@ func (c *reviewedCluster) reported(api schema.GroupVersionKind) (lines []string,
 				lines = append(lines, result.Policy+": "+result.Message)
 			}
 		}
-		versions += object.GetResourceVersion() + " "
 	}
 	slices.Sort(lines)
-	return lines, versions
+	return lines, strs.Join(list.Items, " ", func(object unstructured.Unstructured) string { return object.GetResourceVersion() })
 }
 
 // audited returns the same lines for sluice audit.

@@ -226,15 +226,14 @@ func where(findings []verdict.Finding) string {
 var export = flag.String("export", "", "write the edits as JSON to this file, for test/apiserver")
 
 func TestEachEditChangesItsDeployment(t *testing.T) {
-	type exported struct{ Rule, Deployment, Before, After string }
-	var all []exported
+	var all []map[string]string
 	for _, e := range edits {
 		manifest, err := os.ReadFile(filepath.Join("deployments", e.deployment+".yaml"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		edited, _ := e.apply(t, string(manifest))
-		if all = append(all, exported{e.rule, e.deployment, string(manifest), edited}); edited == string(manifest) {
+		if all = append(all, map[string]string{"name": e.rule + " " + e.deployment, "before": string(manifest), "after": edited}); edited == string(manifest) {
 			t.Errorf("the edit of %s for %s changes nothing", e.deployment, e.rule)
 		}
 	}

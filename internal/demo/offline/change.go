@@ -3,7 +3,6 @@ package offline
 import (
 	"context"
 	_ "embed"
-	_ "embed"
 	"fmt"
 	"strings"
 

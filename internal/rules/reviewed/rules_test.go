@@ -34,8 +34,8 @@ func TestEverySubjectIsClassified(t *testing.T) {
 }
 
 type condition struct {
-	Fact  string
-	Value any
+	Fact  string `json:"fact"`
+	Value any    `json:"value"`
 }
 
 func (c condition) needsComplete() bool {
@@ -51,8 +51,8 @@ func TestRulesThatNeedCompleteAreListed(t *testing.T) {
 		t.Fatal(err)
 	}
 	var rules []struct {
-		Rule   string
-		Guards [][]condition
+		Rule   string        `json:"rule"`
+		Guards [][]condition `json:"guards"`
 	}
 	if err := json.Unmarshal(index, &rules); err != nil {
 		t.Fatal(err)

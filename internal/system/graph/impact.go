@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/strs"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -110,10 +111,9 @@ func (n *Network) sample(ctx context.Context, before *Network, alone func(root *
 				continue
 			}
 			if !t.hasFew() && !alone(member.In.Root) {
-				class := n.classOf(ctx, member)
-				for _, one := range was {
-					class += one.to.Host + strconv.Itoa(one.to.Port) + string(one.answer) + strconv.FormatBool(one.plain)
-				}
+				class := n.classOf(ctx, member) + strs.Join(was, " ", func(one outcome) string {
+					return one.to.Host + strconv.Itoa(one.to.Port) + string(one.answer) + strconv.FormatBool(one.plain)
+				})
 				if head := first[class]; head != nil {
 					s.equal[head] = append(s.equal[head], member.Named())
 					continue
