@@ -7,23 +7,22 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/internal/webhook"
 )
 
 // Flags adds --kubeconfig and --kube-context to command. The latter follows Helm's naming, and unlike
 // --context it never names a file.
-func Flags(command *cobra.Command, cluster *webhook.Cluster) {
+func Flags(command *cobra.Command, cluster *kube.Cluster) {
 	command.Flags().StringVar(&cluster.Context, "kube-context", "", "`NAME` of the kubeconfig context (default: the current context)")
 	kubeconfigFlag(command, cluster)
 }
 
 // multiClusterFlags is like Flags, but --kube-context is repeatable.
-func multiClusterFlags(command *cobra.Command, cluster *webhook.Cluster, contexts *[]string) {
+func multiClusterFlags(command *cobra.Command, cluster *kube.Cluster, contexts *[]string) {
 	command.Flags().StringArrayVar(contexts, "kube-context", nil, "`NAME` of the kubeconfig context (repeatable; default: the current context)")
 	kubeconfigFlag(command, cluster)
 }
 
-func kubeconfigFlag(command *cobra.Command, cluster *webhook.Cluster) {
+func kubeconfigFlag(command *cobra.Command, cluster *kube.Cluster) {
 	command.Flags().StringVar(&cluster.Kubeconfig, "kubeconfig", "", "path to the kubeconfig `FILE` (in a pod, defaults to the in-cluster config)")
 	_ = command.MarkFlagFilename("kubeconfig")
 	_ = command.RegisterFlagCompletionFunc("kube-context", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
@@ -33,7 +32,7 @@ func kubeconfigFlag(command *cobra.Command, cluster *webhook.Cluster) {
 
 // login returns the cluster's client configuration once its user has credentials. Call it before any
 // timeout starts.
-func login(ctx context.Context, cluster webhook.Cluster) (*rest.Config, error) {
+func login(ctx context.Context, cluster kube.Cluster) (*rest.Config, error) {
 	config, err := cluster.Config()
 	if err != nil {
 		return nil, err
