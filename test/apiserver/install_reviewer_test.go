@@ -96,7 +96,7 @@ func TestAPIServerSendsTheReviewerOnlyWhatUsersChange(t *testing.T) {
 		{rbac + "kind: ClusterRole, rules: [{apiGroups: [kafka.sluice.dev], resources: [topics], verbs: [read]}]}", "", all},
 		{rbac + "kind: ClusterRole, metadata: {annotations: {kafka.sluice.dev/acls: ''}}}", "", all},
 		{rbac + "kind: RoleBinding, metadata: {namespace: default}, roleRef: {kind: ClusterRole, name: view}}", "", all},
-		{"{apiVersion: v1, kind: Namespace}", "", "update"},
+		{"{apiVersion: v1, kind: Namespace}", "", "create update"},
 		{"{apiVersion: v1, kind: ConfigMap, metadata: {namespace: default}}", "", ""},
 		{service + "default, " + owned + ", controller: true}]}}", "", all},
 		{service + "kube-system}}", "", ""},

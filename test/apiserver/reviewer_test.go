@@ -91,7 +91,7 @@ func TestTheReviewerWarnsOfWhatAChangeAdds(t *testing.T) {
 		`Deployment shop/search cannot connect to bootstrap.kafka:9092: .*\[mesh/client-cut-off\]`, "fix: .*shop/sa/search")
 	expect(t, "a client with another address", c.try(deploymentText("shop", "cart", "bootstrap.kafka:9999")), "Deployment shop/cart cannot connect to bootstrap.kafka:9999")
 	expect(t, "an egress policy", c.try("{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed, namespace: shop}, spec: {podSelector: {}, policyTypes: [Egress]}}"),
-		"this cuts off 2 clients in 1 namespace", "Deployment shop/cart cannot connect")
+		"this cuts off 2 clients in 1 namespace", "Deployment shop/cart and 1 more cannot connect")
 	expect(t, "a namespace without injection", c.try("{apiVersion: v1, kind: Namespace, metadata: {name: billing}}"), "Deployment billing/invoices cannot connect")
 	expect(t, "the bootstrap Service is deleted", c.tryDelete("{apiVersion: v1, kind: Service, metadata: {name: bootstrap, namespace: kafka}}"), "this cuts off 3 clients in 2 namespaces")
 
